@@ -197,7 +197,7 @@ class PlanCart {
     /// Whether another store has other goods under this SKU, which an order by SKU would take for the same.
     private static boolean isAmbiguous(Supply supply, List<StoreShelf> shelves) {
         String sku = supply.line().sku();
-        Goods goods = Goods.of(supply.sku(), supply.item().label());
+        Goods goods = supply.item().label().goods(supply.sku());
         return shelves.stream().anyMatch(shelf -> {
             Goods other = shelf.indexedStore().goodsOf(sku);
             return other != null && !goods.isSameAs(other);

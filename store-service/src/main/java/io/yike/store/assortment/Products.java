@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Products {
 
     private static final int MAX_SIZES = 50;
-    private static final int MAX_CATEGORIES = 200;
+
     private static final double RANKS_PER_POINT = 1e6;
 
     /// The ranks that a tier of search hits takes. Scores are below 10.
@@ -82,7 +83,7 @@ public final class Products {
         }
 
         Goods goods() {
-            return Goods.of(sku, item.label());
+            return item.label().goods(sku);
         }
 
         boolean isAt(StoreShelf other) {
@@ -146,9 +147,21 @@ public final class Products {
     /// Returns a page of products, sorted by category.
     public Page browse(Slice slice) {
         FirstProducts first = new FirstProducts(slice);
-        scan(
-                (index, place) -> isIn(slice, index.category(place)) && first.admits(index.category(place)),
-                (size, category) -> first.offer(order(category), category == null ? "" : category.id(), size));
+        for (Segment<StoreShelf> segment : first.segments) {
+            segment.forEachCategory((category, positions) -> {
+                for (int i = 0; i < positions.length && isIn(slice, category) && first.admits(category); i++) {
+                    ItemBatch batch = segment.batch(positions[i]);
+                    int place = segment.place(positions[i]);
+                    Size size = size(segment.store(), batch, place);
+                    if (size != null) {
+                        first.offer(category.order(), category.id(), size);
+                    }
+                }
+            });
+        }
+        if (slice.categoryId() == null && !first.isFull()) {
+            scan((index, place) -> index.category(place) == null, size -> first.offer(Long.MAX_VALUE, "", size));
+        }
         return first.page();
     }
 
@@ -173,10 +186,13 @@ public final class Products {
                 offer.accept(shown, (long) -Objects.requireNonNull(sums.merge(shown.key(), orders, Integer::sum)));
             }
         });
-        scan(
-                (index, place) ->
-                        isIn(slice, index.category(place)) && first.admits(shuffledRank(index.productId(place))),
-                (size, _) -> offer.accept(size, shuffledRank(size.productId())));
+        // The best sellers may have filled the page.
+        if (first.admits(0)) {
+            scan(
+                    (index, place) ->
+                            isIn(slice, index.category(place)) && first.admits(shuffledRank(index.productId(place))),
+                    size -> offer.accept(size, shuffledRank(size.productId())));
+        }
         return first.page();
     }
 
@@ -215,15 +231,14 @@ public final class Products {
     }
 
     public Page search(String query, Slice slice) {
-        List<Segment<StoreShelf>> segments = Segment.of(shelves, StoreShelf::indexedStore);
+        FirstProducts first = new FirstProducts(slice);
         ItemSearch<Size> search = ItemSearch.start(
                 query,
-                segments,
+                first.segments,
                 StoreShelf::indexedStore,
                 (shelf, batch, place) ->
                         isIn(slice, BatchIndex.of(batch).category(place)) ? size(shelf, batch, place) : null,
                 TIERS);
-        FirstProducts first = new FirstProducts(slice);
         Map<ItemKey, Double> scores = new HashMap<>();
         boolean approximate = false;
         for (long tier = 0; !first.isFull(); tier++) {
@@ -249,7 +264,7 @@ public final class Products {
             Double known = scores.get(size.key());
             return known != null ? known : search.score(size.item().label());
         };
-        return new Page(first.products(segments, score), first.isFull(), approximate);
+        return new Page(first.products(score), first.isFull(), approximate);
     }
 
     /// A category with its size.
@@ -257,45 +272,14 @@ public final class Products {
     /// @param itemCount includes the items that buyers cannot see, because reading each item would be slow
     public record CountedCategory(Category category, int itemCount) {}
 
-    /// Returns the categories that have a product and a name, in display order. If there are too many, the smallest
-    /// of the stores' own are left out.
+    /// Returns the categories that have a product and a name, in display order.
     public List<CountedCategory> categories() {
-        class Tally {
-            int items;
-
-            @Nullable Category visible;
-        }
-        Map<String, Tally> tallies = new HashMap<>();
-        scan(
-                (index, place) -> {
-                    Category category = index.category(place);
-                    if (category == null) {
-                        return false;
-                    }
-                    Tally tally = tallies.computeIfAbsent(category.id(), _ -> new Tally());
-                    tally.items++;
-                    return tally.visible == null;
-                },
-                (_, category) -> Objects.requireNonNull(
-                                tallies.get(Objects.requireNonNull(category).id()))
-                        .visible = category);
-        Comparator<CountedCategory> shopOrder = Comparator.comparing(CountedCategory::category, Category.SHOP_ORDER);
-        return tallies.values().stream()
-                .flatMap(tally -> Stream.ofNullable(tally.visible)
-                        .filter(Category::isReadable)
-                        .map(category -> new CountedCategory(category, tally.items)))
-                .sorted(Comparator.comparing(
-                                (CountedCategory counted) -> !counted.category().isStandard())
-                        .thenComparingInt(counted -> -counted.itemCount())
-                        .thenComparing(shopOrder))
-                .limit(MAX_CATEGORIES)
-                .sorted(shopOrder)
-                .toList();
+        return ShopCategories.of(shelves);
     }
 
     public boolean hasSpecials() {
         List<Size> found = new ArrayList<>();
-        specials().scan((_, _) -> found.isEmpty(), (size, _) -> found.add(size));
+        specials().scan((_, _) -> found.isEmpty(), found::add);
         return !found.isEmpty();
     }
 
@@ -304,15 +288,17 @@ public final class Products {
     }
 
     /// Visits the items that pass the test and that buyers may see.
-    private void scan(ItemTest test, BiConsumer<Size, @Nullable Category> action) {
+    private void scan(ItemTest test, Consumer<Size> action) {
         for (StoreShelf shelf : shelves) {
+            if (onlySpecials && !shelf.indexedStore().hasReductions()) {
+                continue;
+            }
             shelf.indexedStore().forEachBatch(batch -> {
                 BatchIndex index = BatchIndex.of(batch);
                 for (int place = 0; place < batch.size(); place++) {
-                    boolean passes = (!onlySpecials || batch.isReduced(place)) && test.passes(index, place);
-                    Size size = passes ? size(shelf, batch, place) : null;
+                    Size size = test.passes(index, place) ? size(shelf, batch, place) : null;
                     if (size != null) {
-                        action.accept(size, index.category(place));
+                        action.accept(size);
                     }
                 }
             });
@@ -323,10 +309,6 @@ public final class Products {
     /// is listed only for a buyer who will name that store.
     private boolean isListed(Size size) {
         return !onlySpecials || (size.isSpecial() && (everySpecial || new ShownItems(shelves).isShown(size)));
-    }
-
-    private static long order(@Nullable Category category) {
-        return category == null ? Long.MAX_VALUE : category.order();
     }
 
     private static long shuffledRank(long productId) {
@@ -343,6 +325,9 @@ public final class Products {
     }
 
     private @Nullable Size size(StoreShelf shelf, ItemBatch batch, int place) {
+        if (onlySpecials && !batch.isReduced(place)) {
+            return null;
+        }
         ShelfItem item = batch.item(place);
         Availability availability = shelf.availability(item);
         if (availability == null) {
@@ -359,6 +344,7 @@ public final class Products {
         private final int capacity;
         private final NavigableSet<SortKey> places = new TreeSet<>();
         private final Map<Long, SortKey> byProduct = new HashMap<>();
+        private final List<Segment<StoreShelf>> segments = Segment.of(shelves, StoreShelf::indexedStore);
         private final ShownItems shown = new ShownItems(shelves);
         private final Set<Long> bought = new HashSet<>();
 
@@ -367,7 +353,7 @@ public final class Products {
         private final Set<ItemKey> replaced = new HashSet<>();
 
         private long lastRank = Long.MAX_VALUE;
-        private @Nullable String lastGroup;
+        private String lastGroup = "";
 
         FirstProducts(Slice slice) {
             this.slice = slice;
@@ -378,12 +364,9 @@ public final class Products {
             return rank <= lastRank;
         }
 
-        boolean admits(@Nullable Category category) {
-            return order(category) < lastRank
-                    || (order(category) == lastRank
-                            && (category == null
-                                    || lastGroup == null
-                                    || category.id().compareTo(lastGroup) <= 0));
+        boolean admits(Category category) {
+            return category.order() < lastRank
+                    || (category.order() == lastRank && category.id().compareTo(lastGroup) <= 0);
         }
 
         /// Each store's special is listed on its own.
@@ -414,7 +397,7 @@ public final class Products {
                     byProduct.remove(places.removeLast().productId());
                 }
                 lastRank = places.size() == capacity ? places.getLast().rank() : Long.MAX_VALUE;
-                lastGroup = isFull() ? places.getLast().group() : null;
+                lastGroup = isFull() ? places.getLast().group() : "";
             }
         }
 
@@ -424,13 +407,13 @@ public final class Products {
         }
 
         Page page() {
-            return new Page(products(Segment.of(shelves, StoreShelf::indexedStore), _ -> 0), isFull(), false);
+            return new Page(products(_ -> 0), isFull(), false);
         }
 
         /// Returns the products of the page, with their sizes from all stores.
         ///
         /// @param score how well a size matches the query; 0 if it does not
-        List<Product> products(List<Segment<StoreShelf>> segments, ToDoubleFunction<Size> score) {
+        List<Product> products(ToDoubleFunction<Size> score) {
             Map<Long, List<Size>> sizes = new LinkedHashMap<>();
             places.stream()
                     .skip(slice.offset())

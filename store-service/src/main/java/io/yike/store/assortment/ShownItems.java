@@ -54,7 +54,9 @@ final class ShownItems {
             return null;
         }
         if (withSpecials == null) {
-            withSpecials = shelves.stream().filter(StoreShelf::hasReductions).toList();
+            withSpecials = shelves.stream()
+                    .filter(shelf -> shelf.indexedStore().hasReductions())
+                    .toList();
         }
         return itemsOf(size.goods(), withSpecials)
                 .filter(other -> other.isSpecial()
@@ -105,6 +107,6 @@ final class ShownItems {
         Availability availability = item == null ? null : shelf.availability(item);
         return item == null || availability == null
                 ? null
-                : new Size(sku, item, item.label().cachedName().productId(), shelf, availability);
+                : new Size(sku, item, item.label().productId(sku), shelf, availability);
     }
 }

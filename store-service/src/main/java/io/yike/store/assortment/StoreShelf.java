@@ -54,16 +54,6 @@ public record StoreShelf(Nearby nearby, boolean open, Set<Capability> offered, S
         return nearby.indexedStore().store();
     }
 
-    boolean hasReductions() {
-        boolean[] found = {false};
-        indexedStore().forEachBatch(batch -> {
-            for (int place = 0; !found[0] && place < batch.size(); place++) {
-                found[0] = batch.isReduced(place);
-            }
-        });
-        return found[0];
-    }
-
     /// Returns when the item can be ordered; null if buyers must not see it.
     @Nullable Availability availability(ShelfItem item) {
         Capability requiredCapability = item.capability();

@@ -1,11 +1,13 @@
 package io.yike.store.indexing;
 
 import io.yike.search.TextIndex;
+import io.yike.store.catalogue.Category;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.ItemBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
@@ -62,15 +64,22 @@ public final class Segment<S> {
         });
     }
 
+    /// Visits each category, in display order, with the positions of its items, which the action must not change.
+    public void forEachCategory(BiConsumer<Category, int[]> action) {
+        for (int i = 0; i < index.categories.length; i++) {
+            action.accept(index.categories[i], index.positionsByCategory[i]);
+        }
+    }
+
     void forSkuPrefix(String prefix, IntConsumer action) {
         index.forSkuPrefix(prefix, action);
     }
 
-    ItemBatch batch(int position) {
+    public ItemBatch batch(int position) {
         return batches.get(index.batchOf[position]);
     }
 
-    int place(int position) {
+    public int place(int position) {
         return index.placeOf[position];
     }
 

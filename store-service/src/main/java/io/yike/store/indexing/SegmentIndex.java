@@ -2,16 +2,21 @@ package io.yike.store.indexing;
 
 import io.yike.search.SearchText;
 import io.yike.search.TextIndex;
+import io.yike.store.catalogue.Category;
 import io.yike.store.ranking.ItemBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the items of a [Segment] by text, product and SKU. It holds no stock or price, so it stays valid until an item
-/// is added, removed or relabelled.
+/// Finds the items of a [Segment] by text, product, category and SKU. It holds no stock or price, so it stays valid
+/// until an item is added, removed or relabelled.
 final class SegmentIndex {
 
     /// The low bits of a sorted key, which hold the item's position instead of the end of the key.
@@ -27,6 +32,9 @@ final class SegmentIndex {
     final short[] batchOf;
 
     final byte[] placeOf;
+
+    final Category[] categories;
+    final int[][] positionsByCategory;
 
     private final long[] byProduct;
     private final long[] bySku;
@@ -46,6 +54,8 @@ final class SegmentIndex {
         bySku = new long[size];
         hashMask = Integer.highestOneBit(Math.max(1, size) * BITS_PER_PRODUCT) - 1;
         productHashes = new BitSet(hashMask + 1);
+        Map<String, Category> byId = new HashMap<>();
+        Map<String, IntStream.Builder> positions = new HashMap<>();
         int position = 0;
         for (int batch = 0; batch < batches.length; batch++) {
             for (int place = 0; place < batches[batch].size(); place++, position++) {
@@ -54,8 +64,21 @@ final class SegmentIndex {
                 byProduct[position] = (batches[batch].productId(place) & ~POSITION_MASK) | position;
                 productHashes.set(Long.hashCode(batches[batch].productId(place)) & hashMask);
                 bySku[position] = skuKey(items.get(batch).sku(place), 0) | position;
+                Category category = batches[batch].category(place);
+                if (category != null) {
+                    byId.putIfAbsent(category.id(), category);
+                    positions
+                            .computeIfAbsent(category.id(), _ -> IntStream.builder())
+                            .add(position);
+                }
             }
         }
+        categories = byId.values().stream().sorted(Category.SHOP_ORDER).toArray(Category[]::new);
+        positionsByCategory = Arrays.stream(categories)
+                .map(category -> Objects.requireNonNull(positions.get(category.id()))
+                        .build()
+                        .toArray())
+                .toArray(int[][]::new);
         Arrays.sort(byProduct);
         Arrays.sort(bySku);
     }

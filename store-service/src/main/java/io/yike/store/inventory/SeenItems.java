@@ -33,7 +33,7 @@ public class SeenItems {
             return items.find(storeId, sku).map(Item::goods).orElseGet(() -> Goods.unknown(sku));
         }
         ShelfItem item = store.shelf().get(sku);
-        return item == null ? null : Goods.of(sku, item.label());
+        return item == null ? null : item.label().goods(sku);
     }
 
     public @Nullable ShelfItem find(@Nullable UUID storeId, String sku) {

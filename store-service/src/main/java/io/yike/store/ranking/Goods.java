@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +16,29 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The relation is not transitive: an item without a size matches both the can and the six-pack. So always compare with
 /// the item that the buyer saw.
-///
-/// @param name with the size; empty if the item is not known
-/// @param barcodes the manufacturer's, without leading zeros
-public record Goods(String sku, String name, @Nullable String size, List<String> barcodes) {
+public final class Goods {
 
     private static final Pattern NUMBER_WITH_UNIT = Pattern.compile("\\d[\\s-]?[\\p{L}&&[^xX]]");
 
-    public Goods {
-        barcodes = List.copyOf(barcodes);
-    }
+    private final String sku;
+    private final String name;
+    private final @Nullable String size;
+    private final List<String> barcodes;
+    private final String foldedName;
 
-    public static Goods of(String sku, Label label) {
-        return of(sku, label.cachedName(), label.statedSize(), label.barcodes());
+    /// Null until it is first needed.
+    private @Nullable PackSize pack;
+
+    /// Restores goods from their parts.
+    ///
+    /// @param name with the size; empty if the item is not known
+    /// @param barcodes the manufacturer's, without leading zeros
+    public Goods(String sku, String name, @Nullable String size, List<String> barcodes) {
+        this.sku = sku;
+        this.name = name;
+        this.size = size;
+        this.barcodes = List.copyOf(barcodes);
+        this.foldedName = folded(name);
     }
 
     /// Identifies an item.
@@ -38,6 +47,7 @@ public record Goods(String sku, String name, @Nullable String size, List<String>
     ///     describe the supplier's carton, and do not count beside a size in the name
     /// @param barcodes all of the item's, also those that the store has assigned
     public static Goods of(String sku, ItemName name, @Nullable String statedSize, List<String> barcodes) {
+
         List<String> manufacturers = new ArrayList<>();
         for (String barcode : barcodes) {
             if (isManufacturers(Codes.key(barcode))) {
@@ -60,14 +70,30 @@ public record Goods(String sku, String name, @Nullable String size, List<String>
         return of(sku, new ItemName("", null, ""), null, List.of());
     }
 
+    public String name() {
+        return name;
+    }
+
+    public @Nullable String size() {
+        return size;
+    }
+
+    public List<String> barcodes() {
+        return barcodes;
+    }
+
     public boolean isSameAs(Goods other) {
-        if (!Collections.disjoint(barcodes, other.barcodes)
-                && ((name.equals(other.name) && Objects.equals(size, other.size))
-                        || PackSize.of(name, size).agreesWith(PackSize.of(other.name, other.size)))) {
-            return true;
+        return (foldedName.equals(other.foldedName) && Codes.key(sku).equals(Codes.key(other.sku)))
+                || (!Collections.disjoint(barcodes, other.barcodes) && pack().agreesWith(other.pack()));
+    }
+
+    private PackSize pack() {
+        PackSize known = pack;
+        if (known == null) {
+            known = PackSize.of(name, size);
+            pack = known;
         }
-        return Codes.key(sku).equals(Codes.key(other.sku))
-                && (name.equals(other.name) || folded(name).equals(folded(other.name)));
+        return known;
     }
 
     /// Returns the SKU under which the store has these goods, or null. If it has several such items, one that is in
@@ -75,9 +101,16 @@ public record Goods(String sku, String name, @Nullable String size, List<String>
     public @Nullable String skuAt(IndexedStore store) {
         String soldOut = null;
         for (int i = -1; i < barcodes.size(); i++) {
-            String candidate = store.skuOf(i < 0 ? sku : barcodes.get(i));
-            ShelfItem item = store.shelf().get(candidate);
-            if (item != null && isSameAs(of(candidate, item.label()))) {
+            String code = i < 0 ? sku : barcodes.get(i);
+            ShelfItem direct = store.shelf().get(code);
+            String candidate = direct == null ? store.otherSkuOf(code) : code;
+            ShelfItem item =
+                    direct != null || candidate == null ? direct : store.shelf().get(candidate);
+            // Most stores have other goods under the same number, which the hash shows at little cost.
+            if (candidate != null
+                    && item != null
+                    && (i >= 0 || item.label().nameHash() == foldedName.hashCode())
+                    && isSameAs(item.label().goods(candidate))) {
                 if (item.spare(0) > 0) {
                     return candidate;
                 }

@@ -50,6 +50,10 @@ public record IndexedStore(Store store, int openOrders, Map<String, ShelfItem> s
         packed().forEachWith(labelFilter, action);
     }
 
+    public boolean hasReductions() {
+        return packed().hasReductions();
+    }
+
     public void forEachBatch(Consumer<ItemBatch> action) {
         packed().forEachBatch(action);
     }
@@ -68,7 +72,7 @@ public record IndexedStore(Store store, int openOrders, Map<String, ShelfItem> s
     /// Identifies the item with this SKU or barcode; null if there is none.
     public @Nullable Goods goodsOf(String code) {
         ShelfItem item = find(code);
-        return item == null ? null : Goods.of(skuOf(code), item.label());
+        return item == null ? null : item.label().goods(skuOf(code));
     }
 
     /// Whether another store may have one of this item's codes. If not, no other store has the same goods.
@@ -110,7 +114,7 @@ public record IndexedStore(Store store, int openOrders, Map<String, ShelfItem> s
     }
 
     /// Returns the SKU of the item that a code identifies which is not itself a SKU of this store.
-    private @Nullable String otherSkuOf(String code) {
+    @Nullable String otherSkuOf(String code) {
         if (!Codes.isCode(code)) {
             return null;
         }

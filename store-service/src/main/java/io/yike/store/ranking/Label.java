@@ -23,8 +23,13 @@ public final class Label {
     /// The cached search analysis. The reference is soft, because the index's memory limit does not count it.
     private volatile @Nullable SoftReference<Object> analysed;
 
-    /// Where the name was split, so that comparing goods need not parse it again; soft for the same reason.
-    private volatile @Nullable SoftReference<ItemName> splitName;
+    /// What comparing goods has parsed from the texts; soft for the same reason.
+    private volatile @Nullable SoftReference<Identity> identity;
+
+    private record Identity(String sku, Goods goods, long productId) {}
+
+    /// 0 until it is first needed.
+    private int nameHash;
 
     private Label(byte[] texts, @Nullable String category, List<String> barcodes) {
         this.texts = texts;
@@ -74,19 +79,34 @@ public final class Label {
         return ItemName.of(Objects.requireNonNullElse(text(0), ""), text(3));
     }
 
-    /// Like [#name], for a label that is read often.
-    public ItemName cachedName() {
-        SoftReference<ItemName> cached = splitName;
-        ItemName name = cached == null ? null : cached.get();
-        if (name == null) {
-            name = name();
-            splitName = new SoftReference<>(name);
-        }
-        return name;
+    /// Identifies the item that has this label and SKU.
+    public Goods goods(String sku) {
+        return identity(sku).goods();
     }
 
-    @Nullable String statedSize() {
-        return text(3);
+    /// Returns the cached [ItemName#productId] of the item that has this label and SKU.
+    public long productId(String sku) {
+        return identity(sku).productId();
+    }
+
+    private Identity identity(String sku) {
+        SoftReference<Identity> cached = identity;
+        Identity known = cached == null ? null : cached.get();
+        if (known == null || !known.sku().equals(sku)) {
+            ItemName name = name();
+            known = new Identity(sku, Goods.of(sku, name, text(3), barcodes), name.productId());
+            identity = new SoftReference<>(known);
+        }
+        return known;
+    }
+
+    int nameHash() {
+        int hash = nameHash;
+        if (hash == 0) {
+            hash = Goods.folded(name().full()).hashCode();
+            nameHash = hash;
+        }
+        return hash;
     }
 
     public @Nullable ItemName secondName() {

@@ -65,6 +65,9 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
         /// it.
         private volatile @Nullable SoftReference<Object> analysed;
 
+        /// Whether any item has a special price; null until it is first needed.
+        private volatile @Nullable Boolean hasReductions;
+
         Block(int size) {
             this.numbers = new int[size];
             this.available = new int[size];
@@ -81,6 +84,15 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
 
         int size() {
             return numbers.length;
+        }
+
+        boolean hasReductions() {
+            Boolean known = hasReductions;
+            if (known == null) {
+                known = Arrays.stream(terms).anyMatch(each -> each.reduction != null);
+                hasReductions = known;
+            }
+            return known;
         }
 
         ShelfItem item(int place) {
@@ -287,6 +299,16 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
             }
         }
         return owner;
+    }
+
+    boolean hasReductions() {
+        AtomicReferenceArray<Block> snapshot = blocks;
+        for (int at = 0; at < snapshot.length(); at++) {
+            if (snapshot.get(at).hasReductions()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isShared(String code) {

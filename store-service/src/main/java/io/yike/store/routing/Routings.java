@@ -12,10 +12,8 @@ import io.yike.kit.jdbc.LockedRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.json.StoredJson;
 import io.yike.kit.page.Cursor;
-import io.yike.payments.Money;
 import io.yike.store.StoreChanges;
 import io.yike.store.ranking.Candidate;
-import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.PassedOverReason;
 import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Window;
@@ -31,7 +29,6 @@ import io.yike.store.routing.domain.OrderNumber;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState;
-import io.yike.store.routing.domain.Unlisted;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -466,50 +463,5 @@ public class Routings {
             case "released" -> new RoutingState.Released(row.text("reason"));
             default -> throw new IllegalStateException("Unknown routing state " + state);
         };
-    }
-
-    private record OrderLineRow(
-            int line,
-            String sku,
-            int quantity,
-            long amount,
-            String currency,
-            boolean changeable,
-            @Nullable Long atMost,
-            @Nullable Integer grams,
-            @Nullable Boolean limitByDefault,
-            @Nullable Goods goods,
-            @Nullable Unlisted unlisted) {
-
-        static OrderLineRow of(RoutedOrder.Line line) {
-            return new OrderLineRow(
-                    line.line(),
-                    line.sku(),
-                    line.quantity(),
-                    line.unitPrice().amount(),
-                    line.unitPrice().currency(),
-                    line.changeable(),
-                    line.storePriceAtMost() == null
-                            ? null
-                            : line.storePriceAtMost().amount(),
-                    line.grams(),
-                    line.limitByDefault() ? Boolean.TRUE : null,
-                    line.goods(),
-                    line.unlisted());
-        }
-
-        RoutedOrder.Line toLine() {
-            return new RoutedOrder.Line(
-                    line,
-                    sku,
-                    quantity,
-                    new Money(amount, currency),
-                    changeable,
-                    atMost == null ? null : new Money(atMost, currency),
-                    grams,
-                    Boolean.TRUE.equals(limitByDefault),
-                    goods,
-                    unlisted);
-        }
     }
 }
