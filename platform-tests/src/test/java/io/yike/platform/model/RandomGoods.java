@@ -228,7 +228,7 @@ final class RandomGoods {
         String path = "/v1/orders/" + order.path("orderId").asString();
         JsonNode atStore = services.orders.get("store:" + store, path).ok();
         assertIsOwnItemOf(store, atStore, chosen);
-        if (!atStore.has("canPassOn") || random.nextInt(3) > 0) {
+        if (!atStore.has("canPassOn") || (covered.contains("passing on") && random.nextBoolean())) {
             return false;
         }
         covered.add("passing on");

@@ -2,8 +2,10 @@ package io.yike.order.ordering.adapter;
 
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.store.client.ServiceabilityApi;
+import io.yike.contracts.store.model.DeclaredGoodsJson;
 import io.yike.contracts.store.model.FulfilmentJson;
 import io.yike.contracts.store.model.OwnDeliveryJson;
+import io.yike.contracts.store.model.PriceJson;
 import io.yike.contracts.store.model.PricedLineJson;
 import io.yike.contracts.store.model.ServiceabilityJson;
 import io.yike.contracts.store.model.ServiceabilityQuestionJson;
@@ -16,7 +18,6 @@ import io.yike.order.ordering.domain.Line;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OwnDelivery;
 import io.yike.order.ordering.domain.StoreAnswer;
-import io.yike.order.quoting.adapter.StoreServiceability;
 import io.yike.order.quoting.domain.Article;
 import io.yike.order.quoting.domain.BasketLine;
 import io.yike.order.quoting.domain.ItemSource;
@@ -27,6 +28,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -84,7 +86,13 @@ class CounterStoreClient implements CounterStores {
                 .unlisted(
                         unlisted == null
                                 ? null
-                                : StoreServiceability.declared(unlisted, item.name(), item.unitPrice()));
+                                : new DeclaredGoodsJson(
+                                        Objects.requireNonNull(item.name()),
+                                        new PriceJson(
+                                                item.unitPrice().amount(),
+                                                item.unitPrice().currency()),
+                                        unlisted.ageCheck(),
+                                        unlisted.needsNoLicence()));
     }
 
     private Optional<StoreAnswer> answer(Order order, UUID storeId, ServiceabilityJson body) {

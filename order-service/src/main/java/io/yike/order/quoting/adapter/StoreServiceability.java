@@ -45,7 +45,7 @@ import org.springframework.web.service.annotation.GetExchange;
 
 /// Calls store-service over HTTP. Every failure is reported as `Unavailable`, which each caller handles in its own way.
 @Component
-public class StoreServiceability implements Serviceability {
+class StoreServiceability implements Serviceability {
 
     private static final Logger log = LoggerFactory.getLogger(StoreServiceability.class);
 
@@ -207,7 +207,7 @@ public class StoreServiceability implements Serviceability {
     }
 
     /// Converts a line's unlisted goods for store-service.
-    public static DeclaredGoodsJson declared(ItemSource.Unlisted unlisted, @Nullable String name, Money value) {
+    private static DeclaredGoodsJson declared(ItemSource.Unlisted unlisted, @Nullable String name, Money value) {
         return new DeclaredGoodsJson(
                 Objects.requireNonNull(name), price(value), unlisted.ageCheck(), unlisted.needsNoLicence());
     }
