@@ -120,8 +120,7 @@ class ImportsController {
             produces = {"application/json", "application/problem+json"})
     ResponseEntity<ItemImportJson> importItems(
             @PathVariable("storeId") UUID storeId,
-            @RequestHeader("Idempotency-Key") @Pattern(regexp = "^[\\x21-\\x7E]+$") @Size(min = 8, max = 128)
-                    String key,
+            @RequestHeader("Idempotency-Key") @Pattern(regexp = "^[\\x21-\\x7E]+$") @Size(min = 8, max = 128) String key,
             @RequestHeader(value = HttpHeaders.CONTENT_TYPE, required = false) @Nullable MediaType contentType,
             @RequestHeader(value = HttpHeaders.ACCEPT_LANGUAGE, required = false) @Nullable String language,
             @RequestParam(value = "priceUnit", required = false) @Pattern(regexp = "major|minor") @Nullable String priceUnit,
@@ -129,21 +128,15 @@ class ImportsController {
                     @DateTimeFormat(iso = DateTimeFormat.ISO.DATE_TIME)
                     @Nullable OffsetDateTime countedAt,
             @RequestParam(value = "columns", required = false)
-                    @Pattern(regexp = "[A-Za-z,]+")
-                    @Size(max = 4000)
-                    @Nullable String columns,
+                    @Pattern(regexp = "[A-Za-z,]+") @Size(max = 4000) @Nullable String columns,
             @RequestParam(value = "decimalMark", required = false) @Pattern(regexp = "point|comma") @Nullable String decimalMark,
             @RequestParam(value = "encoding", required = false)
-                    @Pattern(regexp = "[A-Za-z0-9_-]+")
-                    @Size(max = 40)
-                    @Nullable String encoding,
+                    @Pattern(regexp = "[A-Za-z0-9_-]+") @Size(max = 40) @Nullable String encoding,
             @RequestParam(value = "licences", required = false) @Size(max = 2000) @Nullable String licences,
             @RequestParam(value = "units", required = false) @Size(max = 2000) @Nullable String units,
             @RequestParam(value = "review", required = false) @Nullable Boolean review,
             @RequestParam(value = "confirmedLines", required = false)
-                    @Pattern(regexp = "[0-9,]+")
-                    @Size(max = 5000)
-                    @Nullable String confirmedLines,
+                    @Pattern(regexp = "[0-9,]+") @Size(max = 5000) @Nullable String confirmedLines,
             @RequestParam(value = "lineLicences", required = false) @Size(max = 2000) @Nullable String lineLicences,
             @RequestParam(value = "sheet", required = false) @Size(max = 200) @Nullable String sheet,
             @RequestParam(value = "branch", required = false) @Size(max = 200) @Nullable String branch,
@@ -154,8 +147,7 @@ class ImportsController {
             @RequestParam(value = "uncounted", required = false) @Pattern(regexp = "missing|all") @Nullable String uncounted,
             @RequestParam(value = "ask", required = false) @Nullable Boolean ask,
             @RequestParam(value = "stockSource", required = false)
-                    @Pattern(regexp = "shelf|till|till_recounted")
-                    @Nullable String stockSource,
+                    @Pattern(regexp = "shelf|till|till_recounted") @Nullable String stockSource,
             @RequestParam(value = "dropAbsent", required = false) @Nullable Boolean dropAbsent,
             HttpServletRequest request)
             throws IOException, HttpMediaTypeNotSupportedException {
