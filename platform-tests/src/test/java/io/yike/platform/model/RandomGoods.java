@@ -82,6 +82,8 @@ final class RandomGoods {
         profile.put("point", Map.of("lat", 36.001 + number * 0.002, "lng", 110.0));
         profile.putAll(Map.of("timeZone", Shop.ZONE.getId(), "hours", Shop.hours(Set.of())));
         profile.putAll(Map.of("reach", Map.of("radiusMetres", 3000), "loadCap", 100, "ownDelivery", "always"));
+        // Only an order that was accepted automatically can be passed on.
+        profile.put("autoAccept", number % 3 == 1);
         String store = services.stores
                 .post(OPERATOR, "/v1/stores", profile)
                 .ok()
@@ -205,7 +207,8 @@ final class RandomGoods {
                 anyOf(stores.stream().filter(other -> !other.equals(store)).toList()));
         services.pass(Duration.ofSeconds(2));
         String path = "/v1/offers/" + offer.path("id").asString();
-        int choice = random.nextInt(5);
+        // Until each has happened once, the stores stay silent, and then refuse until an order fails.
+        int choice = !covered.contains("timeout") ? 2 : !covered.contains("failed") ? 3 : random.nextInt(5);
         if (choice < 2) {
             services.stores.post("store:" + store, path + "/accept", Map.of()).ok();
             return;
@@ -228,7 +231,8 @@ final class RandomGoods {
         String path = "/v1/orders/" + order.path("orderId").asString();
         JsonNode atStore = services.orders.get("store:" + store, path).ok();
         assertIsOwnItemOf(store, atStore, chosen);
-        if (!atStore.has("canPassOn") || (covered.contains("passing on") && random.nextBoolean())) {
+        if (!atStore.has("canPassOn")
+                || (covered.containsAll(Set.of("passing on", "timeout", "failed")) && random.nextBoolean())) {
             return false;
         }
         covered.add("passing on");
