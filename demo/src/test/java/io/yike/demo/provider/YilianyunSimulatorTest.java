@@ -89,10 +89,7 @@ class YilianyunSimulatorTest {
 
     @Test
     @Tag("extended")
-    @EnabledIfSystemProperty(
-            named = "yike.yilianyun.sdk",
-            matches = ".+",
-            disabledReason = "needs .ci/with-counterparts")
+    @EnabledIfSystemProperty(named = "yike.yilianyun.sdk", matches = ".+")
     void acceptsTheRequestsOfTheMakersSdk() throws Exception {
         var node = new ProcessBuilder(
                 "node",
