@@ -172,6 +172,22 @@ class SameGoodsIT {
     }
 
     @Test
+    void theAgeLimitThatTheBuyerSawAppliesAtAStoreThatListsTheGoodsWithoutOne() {
+        var forAdults = Map.of("items", List.of(Map.of("name", "Drinks", "ageRestricted", true)));
+        assertThat(city.pos(near)
+                        .put("/v1/stores/" + near + "/categories", forAdults)
+                        .status())
+                .isEqualTo(200);
+        index.catchUp();
+        UUID order = city.place(List.of(seenNear(1, "1")));
+        decline(order);
+
+        String offer = "/v1/offers/" + city.awaitOffer(order, far);
+
+        assertThat(city.pos(far).get(offer).text("/ageRestricted")).isEqualTo("true");
+    }
+
+    @Test
     void aLineWithoutAStoreIsRoutedByItsSku() {
         UUID order = city.place("1", 1);
         decline(order);

@@ -37,7 +37,12 @@ record LicenceCheck(StoreRules rules, RoutedOrder order, Store store, Instant no
                 .anyMatch(item -> pieces.getOrDefault(item.sku(), 0) > 0 && isAgeRestricted(item));
     }
 
+    /// A store may have filed the same beer among its soft drinks, so the age limit that the buyer saw counts too.
     private Restriction restriction(Item item) {
-        return rules.of(item.description().licence(), item.description().category());
+        Restriction own =
+                rules.of(item.description().licence(), item.description().category());
+        return order.lines().stream().anyMatch(line -> line.seenAsAgeRestricted() && line.means(item))
+                ? new Restriction(own.stated(), own.ofCategory(), own.counterOnly(), true)
+                : own;
     }
 }

@@ -6,8 +6,8 @@ import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Unlisted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-/// An order's line as `routing.lines` stores it.
 
+/// An order's line as `routing.lines` stores it.
 record OrderLineRow(
         int line,
         String sku,
@@ -19,6 +19,7 @@ record OrderLineRow(
         @Nullable Integer grams,
         @Nullable Boolean limitByDefault,
         @Nullable GoodsRow goods,
+        @Nullable Boolean seenAsAgeRestricted,
         @Nullable Unlisted unlisted) {
 
     record GoodsRow(String name, @Nullable String size, List<String> barcodes) {}
@@ -36,6 +37,7 @@ record OrderLineRow(
                 line.grams(),
                 line.limitByDefault() ? Boolean.TRUE : null,
                 seen == null ? null : new GoodsRow(seen.name(), seen.size(), seen.barcodes()),
+                line.seenAsAgeRestricted() ? Boolean.TRUE : null,
                 line.unlisted());
     }
 
@@ -50,6 +52,7 @@ record OrderLineRow(
                 grams,
                 Boolean.TRUE.equals(limitByDefault),
                 goods == null ? null : new Goods(sku, goods.name(), goods.size(), goods.barcodes()),
+                Boolean.TRUE.equals(seenAsAgeRestricted),
                 unlisted);
     }
 }

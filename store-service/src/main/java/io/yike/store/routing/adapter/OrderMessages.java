@@ -192,6 +192,7 @@ class OrderMessages {
     private static RoutedOrder.Line line(OrderedLine line, SeenItems seenItems) {
         var unlisted = line.unlisted();
         var limit = line.storePriceAtMost() == null ? line.defaultStorePriceAtMost() : line.storePriceAtMost();
+        var seen = seenItems.find(line.seenAtStoreId(), line.sku());
         return new RoutedOrder.Line(
                 line.line(),
                 line.sku(),
@@ -202,6 +203,7 @@ class OrderMessages {
                 line.weightGrams(),
                 line.storePriceAtMost() == null && limit != null,
                 seenItems.goodsOf(line.seenAtStoreId(), line.sku()),
+                seen != null && seen.restriction().isAgeRestricted(),
                 unlisted == null
                         ? null
                         : new Unlisted(unlisted.name(), unlisted.ageCheck(), unlisted.needsNoLicence()));

@@ -68,6 +68,7 @@ public record RoutedOrder(
     /// @param grams the ordered weight; the quantity is then 1. Null for an item that is sold by the piece
     /// @param limitByDefault whether `storePriceAtMost` is a default limit, which counts towards a separate total
     /// @param goods the item that the buyer saw, as it was when the order was placed; null if `sku` alone decides
+    /// @param seenAsAgeRestricted whether that item had an age limit, which then applies at every store
     /// @param unlisted null for an item of a store
     public record Line(
             int line,
@@ -79,6 +80,7 @@ public record RoutedOrder(
             @Nullable Integer grams,
             boolean limitByDefault,
             @Nullable Goods goods,
+            boolean seenAsAgeRestricted,
             @Nullable Unlisted unlisted) {
 
         /// Whether the item is what the buyer ordered.
