@@ -9,6 +9,8 @@ x-logging: &logging
 x-service: &service
   # The images are built here. Anyone could publish one under the same name, and it would get the city's secrets.
   pull_policy: never
+  # Any setting of docs/operate/configuration.md that this file does not name.
+  env_file: ${YIKE_SETTINGS:-/dev/null}
   logging: *logging
   restart: unless-stopped
   init: true
@@ -320,7 +322,8 @@ services:
       YIKE_YILIANYUN_CLIENT_ID: ${YIKE_YILIANYUN_CLIENT_ID:-}
       YIKE_YILIANYUN_SECRET: ${YIKE_YILIANYUN_SECRET:-}
       YIKE_YILIANYUN_URL: ${YIKE_YILIANYUN_URL:-}
-    env_file: ${YIKE_TEMPLATES:-/dev/null}
+    # The defaults are spelled differently, because older versions of Compose refuse equal entries.
+    env_file: ["${YIKE_SETTINGS:-/dev/null}", "${YIKE_TEMPLATES:-/dev/./null}"]
     volumes:
       - ${YIKE_CITY_LANGUAGES:-./deploy/languages}:/var/lib/yike/languages:ro
     depends_on:
@@ -470,6 +473,7 @@ services:
       YIKE_HOME: /app
       YIKE_CITY_NAME: ${YIKE_CITY_NAME:-}
       YIKE_CURRENCY: ${YIKE_CURRENCY:-CNY}
+      YIKE_SETTINGS: ${YIKE_SETTINGS:-}
       YIKE_TEMPLATES: ${YIKE_TEMPLATES:-}
       YIKE_OPERATOR_SECRET: ${YIKE_OPERATOR_SECRET:?deploy/compose up creates .env}
       YIKE_IDENTITY_DB_PASSWORD: ${YIKE_IDENTITY_DB_PASSWORD:?deploy/compose up creates .env}

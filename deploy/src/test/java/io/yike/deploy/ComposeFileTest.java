@@ -194,6 +194,12 @@ class ComposeFileTest {
                 .allSatisfy(file -> assertThat(ROOT.resolve(file)).isRegularFile());
     }
 
+    /// PostgreSQL's image executes the script if it seems executable, and on Docker Desktop every mounted file does.
+    @Test
+    void theScriptThatCreatesTheDatabasesIsExecutable() {
+        assertThat(ROOT.resolve("deploy/postgres/10-databases.sh")).isExecutable();
+    }
+
     @Test
     void prometheusScrapesEveryService() {
         Map<String, Object> prometheus = yaml(ROOT.resolve("deploy/prometheus/prometheus.yaml"));

@@ -66,19 +66,22 @@ public record ComposeBackups(
     }
 
     private List<Path> settingsFiles() {
-        Path templates = project.root()
-                .resolve(environment.getOrDefault("YIKE_TEMPLATES", ""))
-                .normalize();
-        if (!templates.startsWith(project.root())) {
-            activity.note("warning: YIKE_TEMPLATES is not a relative path inside the checkout, and is not backed up");
-        }
         return Stream.of(
                         project.root().resolve(ComposeProject.ENV),
                         project.root().resolve("docker-compose.override.yml"),
-                        templates)
+                        fileNamedBy("YIKE_SETTINGS"),
+                        fileNamedBy("YIKE_TEMPLATES"))
                 .filter(file -> file.startsWith(project.root()) && Files.isRegularFile(file))
                 .distinct()
                 .toList();
+    }
+
+    private Path fileNamedBy(String variable) {
+        Path file = project.root().resolve(environment.getOrDefault(variable, "")).normalize();
+        if (!file.startsWith(project.root())) {
+            activity.note("warning: " + variable + " is not a relative path inside the checkout, and is not backed up");
+        }
+        return file;
     }
 
     /// Checks that this release can restore the backup, and writes its settings.
