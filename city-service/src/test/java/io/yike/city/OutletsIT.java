@@ -52,7 +52,7 @@ class OutletsIT extends CityTestBase {
         Map<String, Object> point = CityFixture.point(-41_000);
         String there = "lat=%s&lng=%s".formatted(point.get("lat"), point.get("lng"));
         String file =
-                "网点名称,英文名称,业态,纬度,经度\n苓叶药房,Sorrel Chemist,药店,%s,%s\n".formatted(point.get("lat"), point.get("lng"));
+                "网点名称,英文名称,业态,纬度,经度\n苓叶药房,Sorrel Óptica,药店,%s,%s\n".formatted(point.get("lat"), point.get("lng"));
         assertThat(city.operator()
                         .post("/v1/outlet-imports?datum=wgs84", file, "text/csv")
                         .text("/added"))
@@ -61,8 +61,8 @@ class OutletsIT extends CityTestBase {
         ApiResponse found = api.get("/v1/outlets?q=sorrel&" + there);
 
         assertThat(found.text("/items/0/name")).isEqualTo("苓叶药房");
-        assertThat(api.get("/v1/outlets?search=sorrel").text("/items/0/secondName"))
-                .isEqualTo("Sorrel Chemist");
+        assertThat(api.get("/v1/outlets?search=sorrel%20%C3%B3ptica").text("/items/0/secondName"))
+                .isEqualTo("Sorrel Óptica");
         CityFixture.eventually(() -> assertThat(
                         api.get("/v1/reach?" + there).json().path("categories"))
                 .filteredOn(reach -> reach.path("category").asString().equals("pharmacy"))

@@ -268,14 +268,14 @@ class OwnershipIT {
     void findsUsersByAPartOfTheirNameWithinTheCallersAccess() {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         Map<String, String> user =
-                Map.of("username", "u-" + mark, "password", IdentityFixtures.PASSWORD, "displayName", "Gao_Min" + mark);
+                Map.of("username", "u-" + mark, "password", IdentityFixtures.PASSWORD, "displayName", "Gao_Mín" + mark);
         String id = identity.operator().post("/v1/users", user).text("/id");
 
-        for (String text : List.of("gao_MIN" + mark, "U-" + mark)) {
+        for (String text : List.of("gao_M%C3%8DN" + mark, "U-" + mark)) {
             assertThat(identity.operator().get("/v1/users?q=" + text).text("/items/0/id"))
                     .isEqualTo(id);
         }
-        assertThat(identity.operator().get("/v1/users?q=Gao_Mi_" + mark).json().path("items"))
+        assertThat(identity.operator().get("/v1/users?q=Gao_M_n" + mark).json().path("items"))
                 .isEmpty();
         assertThat(identity.owner(mine).get("/v1/users?q=" + mark).json().path("items"))
                 .isEmpty();

@@ -104,7 +104,7 @@ public class Cells {
 
     /// Returns the facility's cells, ordered by label.
     public List<Cell> list(UUID facilityId) {
-        return jdbc.sql(COLUMNS + "where facility_id = :id order by label, id")
+        return jdbc.sql(COLUMNS + "where facility_id = :id order by label collate \"C\", id")
                 .param("id", facilityId)
                 .query(Row.to(Cells::cell))
                 .list();
@@ -144,7 +144,7 @@ public class Cells {
                         from cell join facility on facility.id = cell.facility_id
                         where facility.id = :id and cell.size >= :size and not cell.retired
                             and not exists (select from cell_hold where cell_id = cell.id and state <> 'released')
-                        order by cell.size, cell.label, cell.id limit 1
+                        order by cell.size, cell.label collate "C", cell.id limit 1
                         """)
                 .param("id", facilityId)
                 .param("size", size.rank())

@@ -184,9 +184,9 @@ public class Outlets {
         return jdbc.sql(COLUMNS + """
                          WHERE (CAST(:category AS text) IS NULL OR :category = ANY (categories))
                            AND (CAST(:search AS text) IS NULL
-                                OR position(lower(:search) IN lower(concat_ws(E'\\n', name, second_name, address, second_address))) > 0
+                                OR position(lower(:search COLLATE pg_c_utf8) IN lower(concat_ws(E'\\n', name, second_name, address, second_address) COLLATE pg_c_utf8)) > 0
                                 OR stops <> '[]' AND EXISTS (SELECT FROM jsonb_array_elements(stops) stop
-                                                              WHERE position(lower(:search) IN lower(stop ->> 'place')) > 0))
+                                                              WHERE position(lower(:search COLLATE pg_c_utf8) IN lower((stop ->> 'place') COLLATE pg_c_utf8)) > 0))
                            AND (closed_at IS NOT NULL) = :isClosed
                            AND (:below > 1 OR :isToCheck AND doubted_at > sign_at OR""" + CONFIDENCE + """
                                  < :below)

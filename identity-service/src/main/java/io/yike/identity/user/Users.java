@@ -223,8 +223,9 @@ public class Users {
         return jdbc.sql(SELECT_USERS + """
                 WHERE (CAST(:within AS uuid[]) IS NULL OR s.organisation_id = ANY (CAST(:within AS uuid[])))
                   AND (CAST(:organisation AS uuid) IS NULL OR s.organisation_id = CAST(:organisation AS uuid))
-                  AND (CAST(:text AS text) IS NULL OR strpos(lower(u.username), lower(:text)) > 0
-                       OR strpos(lower(u.display_name), lower(:text)) > 0)
+                  AND (CAST(:text AS text) IS NULL
+                       OR strpos(lower(u.username COLLATE pg_c_utf8), lower(:text COLLATE pg_c_utf8)) > 0
+                       OR strpos(lower(u.display_name COLLATE pg_c_utf8), lower(:text COLLATE pg_c_utf8)) > 0)
                   AND (CAST(:role AS text) IS NULL
                        OR EXISTS (SELECT FROM membership m WHERE m.subject_id = u.id AND m.role = :role))
                   AND (CAST(:at AS timestamptz) IS NULL

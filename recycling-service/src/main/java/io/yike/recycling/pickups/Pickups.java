@@ -276,7 +276,8 @@ public class Pickups {
         String digits = text.matches("[0-9+() -]+") ? text.replaceAll("\\D", "").replaceFirst("^0+", "") : "";
         return withDetails(jdbc.sql(SELECT_ALL + """
                  WHERE NOT forgotten AND state <> 'expired'
-                  AND (strpos(lower(contact), lower(:text)) > 0 OR strpos(lower(address), lower(:text)) > 0
+                  AND (strpos(lower(contact COLLATE pg_c_utf8), lower(:text COLLATE pg_c_utf8)) > 0
+                       OR strpos(lower(address COLLATE pg_c_utf8), lower(:text COLLATE pg_c_utf8)) > 0
                        OR (length(:digits) >= 4 AND strpos(phone, :digits) > 0))
                 ORDER BY created_at DESC, pickup_id DESC
                 LIMIT :limit
