@@ -2,7 +2,9 @@
 # The launcher in the release package: finds Java 25, or else a newer one, and runs the command line.
 set -eu
 begun=$(date +%s%3N)
-case "$begun" in *[!0-9]*) begun=$(date +%s)000 ;; esac
+# The date of macOS has no %N, and that of Ubuntu 26.04 prints up to nine digits.
+case "$begun" in *[!0-9]*) begun= ;; esac
+[ ${#begun} = 13 ] || begun=$(date +%s)000
 script=$0
 while [ -L "$script" ]; do
   link=$(readlink "$script")
