@@ -62,8 +62,8 @@ spring:
     username: ${YIKE_AMQP_USER:guest}
     password: ${YIKE_AMQP_PASSWORD:guest}
     connection-timeout: 2s
-    # Two missed heartbeats end a connection to a broker that has vanished.
-    requested-heartbeat: 4s
+    # Two missed heartbeats end a connection to a broker that has vanished. RabbitMQ advises at least 5 s.
+    requested-heartbeat: 5s
     # The default waits ten minutes for a missing response.
     channel-rpc-timeout: 5s
     publisher-confirm-type: correlated
