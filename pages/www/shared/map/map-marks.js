@@ -29,7 +29,7 @@ const HEAD_PIXELS = 26;
 const pinOf = spot => spot.pin ?? PIN_OF_ICON[spot.icon ?? ''];
 
 /** @param {Spot} spot */
-const isDot = spot => !spot.icon && !spot.text && !spot.caption && (!spot.pin || spot.radius);
+const isDot = spot => !spot.icon && !spot.text && !spot.caption && !spot.tag && (!spot.pin || spot.radius);
 
 /**
  * Makes an element work as a button, without the look of one.
@@ -53,12 +53,13 @@ export function asButton(element, onPress) {
 
 /** @param {Spot} spot */
 function markerOf(spot) {
-  const { icon: iconName, text, caption, label, name, onTap, colour = 'go' } = spot;
+  const { icon: iconName, text, caption, tag, label, name, onTap, colour = 'go' } = spot;
   const kind = pinOf(spot);
   const element = document.createElement('span');
   if (kind) element.dataset.pin = kind;
+  else if (tag) element.className = 'map-tag';
   else element.className = caption ? 'caption' : colour === 'go' ? 'pinned' : `pinned pinned-${colour}`;
-  const content = kind ? pin(kind, spot.pin && spot.colour) : iconName ? icon(iconName) : (caption ?? text);
+  const content = kind ? pin(kind, spot.pin && spot.colour) : iconName ? icon(iconName) : (tag ?? caption ?? text);
   render(html`${content}${label ? html`<span class="pin-label">${label}</span>` : nothing}`, element);
   if (kind) element.style.margin = `${-PINS[kind].tip}px -20px`;
   if (name) element.setAttribute('aria-label', name);
@@ -111,6 +112,34 @@ function freeOffset([x, y], taken) {
   return [0, 0];
 }
 
+/** @type {(one: DOMRect, other: DOMRect) => boolean} */
+const overlap = (one, other) =>
+  one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
+
+/**
+ * Marks each tag as crowded that would overlap another, or the map's edge. Earlier tags have the first choice.
+ * @param {HTMLElement[]} elements
+ * @param {DOMRect} frame the map's box
+ * @returns {DOMRect[]} the tags' boxes
+ */
+function markCrowded(elements, frame) {
+  const boxOf = (/** @type {HTMLElement} */ element) => (element.firstElementChild ?? element).getBoundingClientRect();
+  for (const element of elements) element.classList.add('crowded');
+  const boxes = elements.map(boxOf);
+  elements.forEach((element, at) => {
+    element.classList.remove('crowded');
+    const box = boxOf(element);
+    if (
+      box.left < frame.left ||
+      box.right > frame.right ||
+      boxes.some((other, own) => own !== at && overlap(box, other))
+    )
+      element.classList.add('crowded');
+    else boxes[at] = box;
+  });
+  return boxes;
+}
+
 /**
  * Hides each element whose content overlaps that of a later, visible one.
  * @param {HTMLElement[]} elements
@@ -120,9 +149,7 @@ function hideOverlapping(elements) {
   const shown = [];
   for (const element of [...elements].reverse()) {
     const box = (element.firstElementChild ?? element).getBoundingClientRect();
-    const overlaps = shown.some(
-      ({ left, right, top, bottom }) => left < box.right && box.left < right && top < box.bottom && box.top < bottom,
-    );
+    const overlaps = shown.some(other => overlap(box, other));
     element.style.visibility = overlaps ? 'hidden' : '';
     if (!overlaps) shown.push(box);
   }
@@ -195,6 +222,12 @@ export function spotLayer(pane, view, panBy) {
       for (const dot of dots) dot.pixel = view.toPixel(dot.spot.at);
       place();
       hideOverlapping(markers.filter(({ spot }) => spot.isOptional).map(({ element }) => element));
+      const tags = markers.filter(({ spot }) => spot.tag).map(({ element }) => element);
+      const frame = tags[0] && pane.parentElement?.getBoundingClientRect();
+      if (frame)
+        for (const { left, right, top, height } of markCrowded(tags, frame))
+          for (let x = left + 8; x < right; x += 24)
+            taken.push([x - frame.left, top + height / 2 - frame.top + HEAD_PIXELS]);
       return taken;
     },
 

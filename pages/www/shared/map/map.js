@@ -19,7 +19,7 @@ import { commonTexts } from '../i18n.js';
 
 /**
  * @typedef {{lat: number, lng: number}} Point WGS 84
- * @typedef {'ink' | 'soft' | 'go' | 'go-text' | 'now' | 'edge' | 'near' | 'walk' | 'far' | 'gap'} Colour a variable of look.css
+ * @typedef {'ink' | 'soft' | 'go' | 'go-text' | 'now' | 'edge' | 'near' | 'walk' | 'far' | 'gap' | 'demand' | 'unmapped'} Colour a CSS variable
  * @typedef {{
  *   at: Point,
  *   colour?: Colour,
@@ -27,6 +27,7 @@ import { commonTexts } from '../i18n.js';
  *   icon?: string,
  *   text?: import('../render.js').Template,
  *   caption?: string,
+ *   tag?: import('../render.js').Template,
  *   label?: string,
  *   name?: string,
  *   radius?: number,
@@ -34,7 +35,8 @@ import { commonTexts } from '../i18n.js';
  *   onTap?: () => void,
  * }} Spot a pin, an icon or a text as short as one marks what matters. Dots, and pins with a `radius`, are small:
  *   there may be thousands. A `caption` is a few words that lie below the other spots, and a `label` is a
- *   few words under a pin. A spot with `isOptional` is hidden while it would overlap a later one
+ *   few words under a pin. A spot with `isOptional` is hidden while it would overlap a later one. A `tag` has the
+ *   page's own look, and gets the class `crowded` while it would overlap an earlier one
  * @typedef {{
  *   points: Point[],
  *   strokes?: Point[][],
@@ -55,8 +57,10 @@ import { commonTexts } from '../i18n.js';
  *   closest?: number,
  *   onTap?: (at: Point) => void,
  *   onMove?: (centre: Point, isByUser: boolean) => void,
+ *   onView?: (view: MapView) => void,
  * }} MapContent `fit` ignores outliers and zooms in up to `closest`. `onMove` reports the middle of the view whenever
- *   it has come to rest. `isSpread` moves spots with a text apart, so that none covers another.
+ *   it has come to rest, and `onView` the whole view.
+ *   `isSpread` moves spots with a text apart, so that none covers another.
  *   `follow` is a moving point: the view widens to keep it in sight, unless the user has moved the map
  */
 
@@ -256,6 +260,7 @@ class LiveMap {
     this.#base.update();
     addCredit(this.#host, this.#raster);
     this.#content.onMove?.(this.#view.centre, !this.#isAutoFitted);
+    this.#content.onView?.(this.#view);
   }
 
   /** @param {boolean} [withBase] false if only the page's layers have changed */
