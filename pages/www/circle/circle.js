@@ -17,6 +17,7 @@ import {
   commonTexts,
   textSize,
 } from '../shared/i18n.js';
+import { roundedPeople } from '../shared/estimate.js';
 import { overviewPart } from './overview.js';
 import { circleByKey, circles, me } from './data.js';
 import {
@@ -52,11 +53,15 @@ function whyNoGrade(shownCircle) {
   return needed ? texts.notEnough(needed.basicAtLeast, localizedName(needed.name)) : '';
 }
 
+/** @param {{isPopulationEstimated?: boolean}} version */
+const estimateMark = version =>
+  version.isPopulationEstimated ? html` <span class="chip estimate">${texts.estimate}</span>` : nothing;
+
 /** @param {Circle} shownCircle */
 const gradePart = shownCircle =>
   html`<section class="card">
     <h2>
-      ${shownCircle.grade ? texts.grade(gradeName(shownCircle.grade)) : texts.noGrade}<small
+      ${shownCircle.grade ? texts.grade(gradeName(shownCircle.grade)) : texts.noGrade}${estimateMark(shownCircle)}<small
         >${shownCircle.grade ? nothing : whyNoGrade(shownCircle)}</small
       >
     </h2>
@@ -71,9 +76,12 @@ const gradePart = shownCircle =>
       </div>
       <div>
         <dt>${texts.livingHere}</dt>
-        <dd>${shownCircle.people.toLocaleString(commonTexts.language)}</dd>
+        <dd>
+          ${roundedPeople(shownCircle.people, shownCircle).toLocaleString(commonTexts.language)}${estimateMark(shownCircle)}
+        </dd>
       </div>
     </dl>
+    ${shownCircle.isPopulationEstimated ? html`<p class="soft">${texts.estimateMeans}</p>` : nothing}
     <p class="soft">
       ${texts.gradedOn(formatLongDay(localDate(shownCircle.at)), shownCircle.version, shownCircle.rulebookVersion)}
     </p>
@@ -94,7 +102,7 @@ function versionsPart(shownCircle) {
               aria-current=${each.version === shownCircle.version ? 'true' : nothing}
               >${formatLongDay(localDate(each.at))} ${formatTime(each.at)}</a
             >
-            <span class="soft">${each.grade ? gradeName(each.grade) : texts.noGrade}</span>
+            <span class="soft">${each.grade ? gradeName(each.grade) : texts.noGrade}${estimateMark(each)}</span>
           </li>`,
       )}
     </ol>
@@ -173,9 +181,10 @@ function circleChoice(id) {
     navigate(viewLink({ id: event.target.value }, {}));
   return html`<select class="noprint" aria-label=${texts.circles} @change=${choose}>
     ${all.map(
-      ({ circleId, name, grade, basicPresent, basicOf }) =>
+      ({ circleId, name, grade, basicPresent, basicOf, isPopulationEstimated }) =>
         html`<option value=${circleId} .selected=${live(circleId === id)}>
-          ${localizedName(name)} · ${grade ? gradeName(grade) : texts.has(basicPresent, basicOf)}
+          ${localizedName(name)} ·
+          ${grade ? gradeName(grade) : texts.has(basicPresent, basicOf)}${isPopulationEstimated ? ` · ${texts.estimate}` : ''}
         </option>`,
     )}
   </select>`;

@@ -15,6 +15,8 @@ export default {
   basics: 'Basics',
   quality: 'Quality of life',
   tiers: { basic: 'Basic', quality: 'Quality of life' },
+  estimate: 'Estimate',
+  estimateMeans: 'The residents are estimated from the city’s total and the map, and the grade rests on that estimate.',
   livingHere: 'Residents',
   gradedOn: (day, version, rules) => `Assessed on ${day}. Report ${version}, rulebook version ${rules}.`,
   grade: name => `Grade: ${name}`,

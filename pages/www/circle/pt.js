@@ -16,6 +16,9 @@ export default {
   basics: 'Essenciais',
   quality: 'Complementares',
   tiers: { basic: 'Essencial', quality: 'Complementar' },
+  estimate: 'Estimativa',
+  estimateMeans:
+    'Os residentes são estimados pelo total da cidade e pelo mapa, e a classificação baseia-se nessa estimativa.',
   livingHere: 'Habitantes',
   gradedOn: (day, version, rules) => `Avaliado a ${day}. Relatório ${version}, versão ${rules} das regras.`,
   grade: name => `Classificação: ${name}`,

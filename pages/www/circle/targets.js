@@ -1,17 +1,21 @@
 /// The rulebook's targets other than outlet counts, with the circle's figures.
+import { roundedPeople } from '../shared/estimate.js';
 import { html, nothing } from '../shared/render.js';
 import { kindName, rulebook } from '../shared/rules.js';
 import { minAnswers } from './data.js';
 import { texts } from './more-texts.js';
+import { texts as pageTexts } from './texts.js';
 
 /** @param {import('../types.js').Circle} circle */
 export function targetsPart(circle) {
   const rules = rulebook().value?.rules;
   const { chainPercent, squareMetresPer100Households, categories = [] } = rules?.targets ?? {};
+  const floor = circle.squareMetresPer100Households;
+  const estimated = circle.isPopulationEstimated ? ` · ${pageTexts.estimate}` : '';
   /** @type {[string, number | undefined, number | undefined, (figure: number) => string][]} */
   const figures = [
     [texts.chains, circle.chainPercent, chainPercent, texts.percent],
-    [texts.floor, circle.squareMetresPer100Households, squareMetresPer100Households, texts.metres],
+    [texts.floor + estimated, floor && roundedPeople(floor, circle), squareMetresPer100Households, texts.metres],
     [
       texts.satisfied,
       (circle.satisfaction?.answers ?? 0) < minAnswers() ? undefined : circle.satisfaction?.satisfiedPercent,

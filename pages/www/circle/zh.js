@@ -12,6 +12,8 @@ export default {
   basics: '基本保障类',
   quality: '品质提升类',
   tiers: { basic: '基本保障类', quality: '品质提升类' },
+  estimate: '估算',
+  estimateMeans: '居民人数按城区总人口和地图估算，评级也以此为依据。',
   livingHere: '常住人口',
   gradedOn: (/** @type {string} */ day, /** @type {number} */ version, /** @type {number} */ rules) =>
     `${day}评估。报告第 ${version} 版，评估规则第 ${rules} 版。`,

@@ -61,11 +61,16 @@ function setMenu(isOpen) {
  * @param {boolean} isCurrent
  * @param {unknown} content
  * @param {string} [feature] hides the link while the city does not use this feature, unless its page is open
+ * @param {string} [title] names the link while only its icon is shown
  */
-function link(key, isCurrent, content, feature = '') {
+function link(key, isCurrent, content, feature = '', title = '') {
   if (feature && !isCurrent && unused.includes(feature)) return nothing;
   const count = COUNTS[key]?.();
-  return html`<a href=${pageLink(key)} aria-current=${isCurrent ? 'page' : nothing} @click=${() => setMenu(false)}
+  return html`<a
+    href=${pageLink(key)}
+    title=${title || nothing}
+    aria-current=${isCurrent ? 'page' : nothing}
+    @click=${() => setMenu(false)}
     >${content}${count ? html` <i class="count-hot">${count}</i>` : nothing}</a
   >`;
 }
@@ -90,7 +95,7 @@ const sidebar = current =>
         ><b>${city.brand?.name || cityName || commonTexts.yike}</b><small>${texts.city}</small></span
       >
     </div>
-    ${SECTIONS.map(section => link(section.tabs[0]?.[0] ?? '', section === current, [section.icon === 'sliders' ? sign('sliders') : icon(section.icon), SECTION_NAMES[section.name]], section.name))}
+    ${SECTIONS.map(section => link(section.tabs[0]?.[0] ?? '', section === current, [section.icon === 'sliders' ? sign('sliders') : icon(section.icon), html`<span>${SECTION_NAMES[section.name]}</span>`], section.name, SECTION_NAMES[section.name]))}
   </nav>`;
 
 /**
@@ -127,20 +132,21 @@ export function frame(key, hasHead, content) {
   const section = SECTIONS.find(({ tabs }) => tabs.flat().includes(key));
   setTitle(SECTION_NAMES[section?.name ?? '']);
   unused = features(m => m.unusedFeatures());
-  const hasMap = ['places', 'missing', 'unmet'].includes(key);
-  return html`<div class="console ${isMenuOpen ? 'menu-open' : ''}">
+  const hasMap = ['places', 'unmet'].includes(key);
+  // The gap map fills the window: the sidebar shrinks to icons, and the tabs move to the top bar.
+  const isFull = key === 'missing';
+  const head = hasHead && section ? sectionHead(section, key) : nothing;
+  return html`<div class="console ${isFull ? 'full-window' : ''} ${isMenuOpen ? 'menu-open' : ''}">
     <header class="top">
       <button class="menu" aria-controls="menu" aria-expanded=${isMenuOpen} @click=${() => setMenu(!isMenuOpen)}>
         ${texts.menu}
       </button>
-      ${searchBox()}
+      ${isFull ? head : nothing} ${searchBox()}
       <div class="account row wrap">
         ${languageSwitch()}<button class="plain" @click=${logOut}>${commonTexts.logOut}</button>
       </div>
     </header>
     ${sidebar(section)}
-    <div class="content ${hasMap ? 'plan' : ''}">
-      ${hasHead && section ? sectionHead(section, key) : nothing}${content}
-    </div>
+    <div class="content ${hasMap ? 'plan' : ''}">${isFull ? nothing : head}${content}</div>
   </div>`;
 }

@@ -1,19 +1,21 @@
 /// The data of the coverage view, and the query that the URL describes.
 import { fetchAll, requestJson, sendRequest } from '../../shared/api.js';
-import { urlState } from '../../shared/url-state.js';
+import { navigate, urlState, viewLink } from '../../shared/url-state.js';
 import { polled, polledByKey } from '../../shared/polling.js';
 
 /** @typedef {import('../../types.js').GapMap} GapMap */
+/** @typedef {import('../../types.js').GapSummary} GapSummary */
+/** @typedef {import('../../types.js').NamedGap} NamedGap */
 /** @typedef {import('../../types.js').GapCell} GapCell */
 /** @typedef {import('../../types.js').Unmet} Unmet */
 /** @typedef {import('../../shared/map/map.js').Point} Point */
 
 export const DAYS = ['7', '30', '90', '365'];
 export const DEFAULT_DAYS = '90';
-export const MINUTES = ['', '5', '10', '15'];
+export const MINUTES = ['', '5', '8', '10', '15', '20'];
 
 /** The polling interval of the coverage map. A large city is polled less often. */
-const POLL_SECONDS = 4;
+const POLL_SECONDS = 10;
 const LARGE_CITY_POLL_SECONDS = 60;
 const LARGE_RESPONSE_CHARS = 500_000;
 
@@ -23,16 +25,15 @@ let isLarge = false;
 
 /**
  * Returns the previous object if the response is unchanged, so that the map is not redrawn.
- * @param {string} key
  * @param {Response} response
  */
-async function parseUnlessUnchanged(key, response) {
+async function parseUnlessUnchanged(response) {
   const text = await response.text();
-  const previous = lastResponses.get(key);
+  const previous = lastResponses.get(response.url);
   if (previous?.text === text) return previous.body;
   const body = JSON.parse(text);
-  lastResponses.set(key, { text, body });
-  isLarge = text.length > LARGE_RESPONSE_CHARS;
+  lastResponses.set(response.url, { text, body });
+  isLarge ||= text.length > LARGE_RESPONSE_CHARS;
   return body;
 }
 
@@ -40,30 +41,81 @@ const pollSeconds = () => (isLarge ? LARGE_CITY_POLL_SECONDS : POLL_SECONDS);
 
 /** @type {(coverageQuery: string) => import('../../shared/polling.js').Polled<import('../../types.js').Coverage>} */
 export const coverage = polledByKey(
-  async query => parseUnlessUnchanged(query, await sendRequest('GET', `/v1/coverage?${query}`)),
+  async query => parseUnlessUnchanged(await sendRequest('GET', `/v1/coverage?${query}`)),
   pollSeconds,
 );
 /** @type {(coverageQuery: string) => import('../../shared/polling.js').Polled<GapMap>} */
 export const gaps = polledByKey(
-  async query => parseUnlessUnchanged(query, await sendRequest('GET', `/v1/gaps?${query}`)),
+  async query => parseUnlessUnchanged(await sendRequest('GET', `/v1/gaps?${query}`)),
   pollSeconds,
 );
-/** @type {(kind: string) => import('../../shared/polling.js').Polled<import('../../types.js').Outlet[]>} */
-export const outlets = polledByKey(kind => fetchAll(`/v1/outlets?category=${kind}`, 25), 120);
+/** @type {(walkQuery: string) => import('../../shared/polling.js').Polled<GapSummary>} */
+export const summaries = polledByKey(
+  async query => parseUnlessUnchanged(await sendRequest('GET', `/v1/gap-summary?${query}`)),
+  POLL_SECONDS,
+);
+/** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').PopulationStatus>} */
+export const population = polled(
+  async () => parseUnlessUnchanged(await sendRequest('GET', '/v1/population')),
+  POLL_SECONDS,
+);
+/** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').Space[]>} */
+export const spaces = polled(
+  async () => (await parseUnlessUnchanged(await sendRequest('GET', '/v1/spaces'))).items,
+  30,
+);
 /** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').CityProject[]>} */
 export const projects = polled(() => fetchAll('/v1/projects', 25), 10);
 
 /** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').OutletImport[]>} */
 export const imports = polled(async () => (await requestJson('GET', '/v1/outlet-imports?limit=1')).items, 600);
 
-/** Builds the query from the URL: the walking time, the pace, and how many days of orders count. */
-export function coverageQuery() {
-  const { minutes = '', days = '', pace } = urlState();
-  const query = new URLSearchParams({ days: DAYS.includes(days) ? days : DEFAULT_DAYS });
-  if (minutes && MINUTES.includes(minutes)) query.set('minutes', minutes);
-  if (pace === 'elder') query.set('pace', pace);
-  return String(query);
+/** The walk that the URL asks about. Its limit is the rulebook's unless the URL has one. */
+export function chosenWalk() {
+  const { minutes = '', pace } = urlState();
+  return { ...(minutes && MINUTES.includes(minutes) ? { minutes } : {}), ...(pace === 'elder' ? { pace } : {}) };
 }
+
+/** The district in the URL, if the population has it. */
+export const chosenDistrict = () => population().value?.districts.find(name => name === urlState().district);
+
+/**
+ * Builds the query of the summary and the homes from the URL.
+ * @param {string} [category] without it, the service chooses one
+ */
+export const walkQuery = category => viewLink({ category, district: chosenDistrict() }, chosenWalk()).slice(1);
+
+/** How many days of orders count. */
+export const chosenDays = () => DAYS.find(days => days === urlState().days) ?? DEFAULT_DAYS;
+
+/** Builds the query of the cells and the unmet demand from the URL. */
+export const coverageQuery = () => viewLink({ days: chosenDays() }, chosenWalk()).slice(1);
+
+/**
+ * A category's cells with their people and unmet demand.
+ * @param {string} category
+ */
+export const cellsOf = category => gaps(`category=${category}&${coverageQuery()}`);
+
+/** @typedef {'unmet' | 'spaces' | 'unmapped'} Layer */
+
+/** The layers in the URL. Streets without buildings are shown until the operator hides them. */
+export const chosenLayers = () => (urlState().layers ?? 'unmapped').split(' ');
+
+/** @param {Layer} layer */
+export const hasLayer = layer => chosenLayers().includes(layer);
+
+/**
+ * Changes the URL's parameters without a new history entry.
+ * @param {Record<string, string | number>} change
+ */
+export const setView = change => navigate(viewLink(change), true);
+
+/**
+ * The gap in the URL, if it still exists.
+ * @param {GapSummary} summary
+ */
+export const chosenGap = summary => summary.gaps.find(gap => pointParameter(gap.point) === urlState().gap);
 
 /** The side of a map cell. */
 export const CELL_DEGREES = 0.0025;
@@ -101,14 +153,3 @@ export const pointParameter = ({ lat, lng }) => `${lat.toFixed(6)},${lng.toFixed
  */
 export const casesOf = (unmet, remedy) =>
   unmet.reduce((sum, each) => sum + (!remedy || each.remedy === remedy ? each.cases : 0), 0);
-
-const MAX_WORST_CELLS = 10;
-/**
- * Returns the cells in which the most people have no outlet nearby.
- * @param {GapMap | null} map
- */
-export const worstCells = map =>
-  (map?.cells ?? [])
-    .filter(cell => cell.state === 'far' && cell.people)
-    .sort((a, b) => b.people - a.people || (b.minutes ?? 0) - (a.minutes ?? 0))
-    .slice(0, MAX_WORST_CELLS);

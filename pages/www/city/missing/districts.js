@@ -1,11 +1,10 @@
 /// The share of people who reach an outlet, day by day, for the city and each district.
 import { requestJson } from '../../shared/api.js';
-import { urlState } from '../../shared/url-state.js';
+import { roundedPeople } from '../../shared/estimate.js';
 import { html, nothing, svg } from '../../shared/render.js';
 import { polledByKey } from '../../shared/polling.js';
-import { kindName } from '../../shared/rules.js';
 import { formatLongDay } from '../../shared/i18n.js';
-import { DAYS, DEFAULT_DAYS } from './data.js';
+import { chosenDays } from './data.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').CoverageHistory} CoverageHistory */
@@ -23,7 +22,7 @@ const [LEFT, RIGHT, TOP, BOTTOM] = [24, 316, 16, 112];
 function curve({ days }, target) {
   const shares = days.map(day => day.reachedPercent);
   const [first = days[0], last = first] = [days[0], days.at(-1)];
-  if (!first || !last) return nothing;
+  if (!first || !last || first === last) return html`<p class="soft">${texts.noHistory}</p>`;
   const least = Math.max(0, Math.min(...shares, target ?? 100) - 2);
   const most = Math.max(...shares, target ?? 0) + 2;
   const span = Math.max(1, Date.parse(last.day) - Date.parse(first.day));
@@ -31,9 +30,9 @@ function curve({ days }, target) {
     Math.round(LEFT + ((RIGHT - LEFT) * (Date.parse(day) - Date.parse(first.day))) / span);
   const y = (/** @type {number} */ share) => Math.round(BOTTOM - ((BOTTOM - TOP) * (share - least)) / (most - least));
   const isAbove = last.reachedPercent >= (target ?? 0);
-  const [end, share] = [days.length > 1 ? RIGHT : LEFT, y(last.reachedPercent)];
-  // Puts the label beside a single point, and otherwise clear of the target line and the dates.
-  const shift = days.length === 1 ? 5 : isAbove || share + 20 > BOTTOM ? -10 : 20;
+  const share = y(last.reachedPercent);
+  // Puts the label clear of the target line and the dates.
+  const shift = isAbove || share + 20 > BOTTOM ? -10 : 20;
   return html`<figure class="chart">
     <svg
       viewBox="0 0 340 140"
@@ -51,12 +50,10 @@ function curve({ days }, target) {
           : svg`<path class="aim" d="M${LEFT} ${y(target)}H${RIGHT}"></path><text x=${LEFT} y=${y(target) + (isAbove ? 16 : -6)} text-anchor="start">${texts.goal(target)}</text>`
       }
       <path class="line" d="M${days.map(day => `${x(day.day)} ${y(day.reachedPercent)}`).join('L')}"></path>
-      <circle cx=${end} cy=${share} r="5"></circle>
-      <text x=${end === LEFT ? LEFT + 12 : end} y=${share + shift} text-anchor=${end === LEFT ? 'start' : 'end'}>
-        ${last.reachedPercent} %
-      </text>
+      <circle cx=${RIGHT} cy=${share} r="5"></circle>
+      <text x=${RIGHT} y=${share + shift} text-anchor="end">${last.reachedPercent} %</text>
       <text x=${LEFT} y="134" text-anchor="start">${first.day}</text>
-      ${days.length > 1 ? svg`<text x=${RIGHT} y="134" text-anchor="end">${last.day}</text>` : nothing}
+      <text x=${RIGHT} y="134" text-anchor="end">${last.day}</text>
     </svg>
   </figure>`;
 }
@@ -72,7 +69,7 @@ function row({ name, people, days }, target) {
     <div class="grow">
       <b>${name}</b
       ><small
-        >${texts.people(people)}${change ? ` · ${texts.since(change, formatLongDay(days[0]?.day ?? ''))}` : ''}</small
+        >${texts.people(roundedPeople(people, days.at(-1)))}${change ? ` · ${texts.since(change, formatLongDay(days[0]?.day ?? ''))}` : ''}</small
       >
     </div>
     <b class=${now < target ? 'bad' : ''}>${now} %</b>
@@ -81,20 +78,19 @@ function row({ name, people, days }, target) {
 
 /** @param {string} kind */
 export function districtsPart(kind) {
-  const { days = '' } = urlState();
-  const history = histories(`category=${kind}&days=${DAYS.includes(days) ? days : DEFAULT_DAYS}`).value;
+  const history = histories(`category=${kind}&days=${chosenDays()}`).value;
   const [city, ...districts] = history?.districts ?? [];
-  if (!city) return nothing;
+  if (!city) return history ? html`<p class="soft">${texts.noHistory}</p>` : nothing;
   const target = history?.targetPercent;
-  return html`<section class="stack" aria-labelledby="districts">
-    <h2 id="districts">${texts.overTime(kindName(kind))}</h2>
+  return html`<div class="stack">
     ${curve(city, target)}
+    ${city.days.some(day => day.isPopulationEstimated) ? html`<p class="soft">${texts.historyIsEstimated}</p>` : nothing}
     ${
       districts.length
-        ? html`<ul class="list" aria-labelledby="districts">
+        ? html`<ul class="list">
             ${districts.map(each => row(each, target ?? 0))}
           </ul>`
         : html`<p class="soft">${texts.noDistricts}</p>`
     }
-  </section>`;
+  </div>`;
 }

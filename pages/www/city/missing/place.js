@@ -5,11 +5,12 @@ import { viewLink, urlState } from '../../shared/url-state.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { cachedResource } from '../../shared/polling.js';
+import { roundedPeople } from '../../shared/estimate.js';
 import { kindName } from '../../shared/rules.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { recordNeed } from '../new-project.js';
 import { placeName } from '../place-names.js';
-import { pointParameter, cellAt } from './data.js';
+import { cellAt, cellsOf, setView, spaces } from './data.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../shared/map/map.js').Point} Point */
@@ -27,12 +28,16 @@ const addIdleSpace = point =>
       { name: 'name', label: texts.spaceName, max: 120 },
       { name: 'squareMetres', label: texts.squareMetres, kind: 'number', min: 1, max: 1_000_000, isOptional: true },
     ],
-    run: ({ name, squareMetres }) =>
-      requestWithRetry('POST', '/v1/spaces', {
+    run: async ({ name, squareMetres }) => {
+      await requestWithRetry('POST', '/v1/spaces', {
         name,
         point,
         squareMetres: squareMetres ? Number(squareMetres) : undefined,
-      }),
+      });
+      spaces().reload();
+      // An open study is repeated with the new space.
+      if (urlState().count) setView({ study: '', streets: '', at: '' });
+    },
   });
 
 /** @param {import('./data.js').Unmet[]} unmet */
@@ -48,11 +53,11 @@ const remedies = unmet =>
   </dl>`;
 
 /**
- * @param {import('./data.js').GapMap | null} map
  * @param {string} kind
  * @param {Point} point
  */
-export function placePart(map, kind, point) {
+export function placePart(kind, point) {
+  const map = cellsOf(kind).value;
   const cell = cellAt(map, point);
   /** @type {import('../../types.js').PlaceReach | undefined} */
   const reach = cachedResource(
@@ -60,10 +65,12 @@ export function placePart(map, kind, point) {
   );
   const nearest = reach?.categories.find(each => each.category === kind);
   const others = (reach?.categories ?? []).filter(each => each.state === 'far' && each.category !== kind);
-  return html`<section class="card" aria-live="polite">
+  return html`<section class="card snug" aria-live="polite">
     <div class="row">
       <h2 class="grow">
-        ${placeName(point)}<small>${cell?.people ? texts.people(cell.people) : texts.nobodyLives}</small>
+        ${placeName(point)}<small
+          >${cell?.people ? texts.inCell(roundedPeople(cell.people, map)) : map ? texts.nobodyLives : nothing}</small
+        >
       </h2>
       <a class="button plain square" href=${viewLink({ at: '' })} aria-label=${texts.close}>${icon('close')}</a>
     </div>
@@ -105,20 +112,3 @@ export function placePart(map, kind, point) {
     </div>
   </section>`;
 }
-
-/**
- * @param {import('./data.js').GapCell} cell
- * @param {number} at
- */
-export const worstRow = (cell, at) =>
-  html`<li>
-    <b class="rank">${at + 1}</b
-    ><a class="grow" href=${viewLink({ at: pointParameter(cell.point) })}
-      >${placeName(cell.point)}
-      <small
-        >${cell.minutes === undefined ? texts.noneNear : texts.walk(cell.minutes)}${
-          cell.unmet.length ? ` · ${texts.orders(cell.unmet.reduce((sum, each) => sum + each.cases, 0))}` : ''
-        }</small
-      ></a
-    ><b class="n">${texts.people(cell.people)}</b>
-  </li>`;

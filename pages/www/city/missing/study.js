@@ -1,82 +1,90 @@
-/// The form for a site study, which finds the idle spaces that would serve the most unserved people.
+/// Runs the site study that the URL asks for. `count` in the URL is the question, and `study` its stored result.
 import { requestJson, requestWithRetry } from '../../shared/api.js';
-import { navigate, viewLink, urlState } from '../../shared/url-state.js';
-import { formValuesOf, isRunning, runAction } from '../../shared/forms.js';
-import { html, icon, nothing } from '../../shared/render.js';
 import { polledByKey } from '../../shared/polling.js';
-import { linePlaceholder, lazyView } from '../../shared/lazy.js';
-import { kindName } from '../../shared/rules.js';
-import { texts } from './texts.js';
+import { redraw } from '../../shared/render.js';
+import { urlState } from '../../shared/url-state.js';
+import { chosenDistrict, chosenGap, setView } from './data.js';
 
 /** @typedef {import('../../types.js').SiteStudy} SiteStudy */
+/** @typedef {import('./data.js').GapSummary} GapSummary */
+/** @typedef {import('../../types.js').StreetSite & {spaceId?: string, squareMetres?: number}} Site */
+
+export const [DEFAULT_COUNT, MAX_COUNT] = [3, 50];
 
 /** @type {(id: string) => import('../../shared/polling.js').Polled<SiteStudy>} */
-const studies = polledByKey(id => requestJson('GET', `/v1/site-studies/${id}`), 600);
+const studies = polledByKey(id => requestJson('GET', `/v1/site-studies/${id}`), Infinity);
 
 /**
- * Returns the study in the URL, if it is for this category.
- * @param {string} kind
+ * The last study, which stays on the page while the next one runs.
+ * @type {SiteStudy | null}
  */
-export function openStudy(kind) {
-  const { study } = urlState();
-  const loaded = study ? studies(study).value : null;
-  return loaded?.category === kind ? loaded : null;
-}
+let last = null;
+let isRunning = false;
+/** @type {{search: string, error: unknown} | undefined} */
+let failure;
 
 /**
- * @param {string} kind
- * @param {SubmitEvent} event
+ * A study's vacant spaces, or its points on streets.
+ * @param {SiteStudy} study
+ * @returns {Site[]}
  */
-function runStudy(kind, event) {
-  const { count, counts, aim } = formValuesOf(event);
-  const { minutes, pace } = urlState();
-  runAction('study', async () => {
-    const created = await requestWithRetry('POST', '/v1/site-studies', {
-      category: kind,
-      count: Number(count),
-      minutes: minutes ? Number(minutes) : undefined,
-      pace: pace === 'elder' ? pace : undefined,
-      countsProjects: counts === 'yes',
-      aim: aim || undefined,
+export const sitesOf = study => (study.streetSites?.length ? study.streetSites : study.sites);
+
+/** How many sites the URL asks for; 0 if it asks for none. */
+export const chosenCount = () => Math.max(0, Math.min(MAX_COUNT, Math.trunc(Number(urlState().count)) || 0));
+
+/** @param {GapSummary} summary */
+async function run(summary) {
+  const { search } = location;
+  const { aim, planned, streets } = urlState();
+  isRunning = true;
+  try {
+    /** @type {SiteStudy} */
+    const study = await requestWithRetry('POST', '/v1/site-studies', {
+      category: summary.category,
+      count: chosenCount(),
+      minutes: summary.minutes,
+      pace: summary.pace,
+      district: chosenDistrict(),
+      gap: chosenGap(summary)?.point,
+      countsProjects: planned !== 'no',
+      aim: aim === 'walk' ? aim : 'reach',
+      candidates: streets ? 'streets' : 'spaces_or_streets',
+      byHome: true,
     });
-    navigate(viewLink({ study: created.studyId, at: '' }));
-  });
+    last = study;
+    // The operator may have changed the question meanwhile. The next render then asks again.
+    if (location.search === search) setView({ kind: study.category, study: study.studyId });
+  } catch (error) {
+    failure = { search, error };
+  }
+  isRunning = false;
+  redraw();
 }
 
-const AIMS = /** @type {const} */ (['reach', 'walk']);
-const sites = lazyView(() => import('./sites.js'), linePlaceholder);
+export function retryStudy() {
+  failure = undefined;
+  redraw();
+}
 
 /**
- * @param {string} kind
- * @param {number} today the percentage of people who now reach an outlet of the category
+ * Returns the study to show, and starts one if the URL has a question without a result.
+ * @param {GapSummary} summary
+ * @param {boolean} isCurrent false while the summary still belongs to earlier filters
+ * @returns {{study: SiteStudy | null, isPending: boolean, error?: unknown} | undefined} undefined if the URL has neither
  */
-export function studyPart(kind, today) {
-  const study = openStudy(kind);
-  return html`<section class="stack" aria-labelledby="next">
-    <h2 id="next">${texts.next(kindName(kind))}</h2>
-    <form class="row wrap" @submit=${(/** @type {SubmitEvent} */ event) => runStudy(kind, event)}>
-      <label class="row"
-        >${texts.howMany}<input
-          class="count-of"
-          type="number"
-          name="count"
-          min="1"
-          max="50"
-          required
-          value=${study ? Math.max(1, study.sites.length) : 3}
-      /></label>
-      <label class="field grow"
-        >${texts.aim}<select name="aim">
-          ${AIMS.map(aim => html`<option value=${aim} ?selected=${study?.aim === aim}>${texts.aims[aim]}</option>`)}
-        </select></label
-      >
-      <label class="tick"
-        ><input type="checkbox" name="counts" value="yes" checked /><span>${texts.countProjects}</span></label
-      >
-      <button class=${study ? 'push' : 'go push'} ?disabled=${isRunning('study')}>
-        ${icon('search')}${isRunning('study') ? texts.looking : texts.find}
-      </button>
-    </form>
-    ${study ? sites(({ studyResult }) => studyResult(study, today)) : nothing}
-  </section>`;
+export function currentStudy(summary, isCurrent) {
+  const { study: id } = urlState();
+  if (id) {
+    const { value, error } = last?.studyId === id ? { value: last, error: null } : studies(id);
+    last = value ?? last;
+    return { study: value?.category === summary.category ? value : null, isPending: !value && !error, error };
+  }
+  if (!chosenCount()) {
+    last = null;
+    return undefined;
+  }
+  if (failure?.search === location.search) return { study: null, isPending: false, error: failure.error };
+  if (isCurrent && !isRunning) run(summary);
+  return { study: last?.category === summary.category ? last : null, isPending: true };
 }

@@ -108,7 +108,8 @@ export function circlesPage() {
           sortBy: rank,
           cell: circle => {
             const grade = grades[rank(circle)];
-            return grade ? stateChip(localizedName(grade.name)) : stateChip(texts.noGrade, 'off');
+            return html`${grade ? stateChip(localizedName(grade.name)) : stateChip(texts.noGrade, 'off')}
+            ${circle.isPopulationEstimated ? html`<span class="chip estimate">${texts.estimate}</span>` : nothing}`;
           },
         },
         {

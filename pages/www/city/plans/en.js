@@ -27,6 +27,7 @@ export default {
   wishes: 'Residents’ requests',
   noWishes: 'No new requests.',
   circles: 'Published areas',
+  estimate: 'Estimate',
   noGrade: 'No grade',
   askPeople: 'Start a survey',
   everybodyAsked: 'Every resident who is logged in sees this question.',

@@ -29,6 +29,7 @@ export default {
   wishes: 'Pedidos dos moradores',
   noWishes: 'Sem novos pedidos.',
   circles: 'Bairros publicados',
+  estimate: 'Estimativa',
   noGrade: 'Sem classificação',
   askPeople: 'Lançar inquérito',
   everybodyAsked: 'Todos os moradores com sessão iniciada veem a pergunta.',

@@ -1,6 +1,7 @@
 /// The report that an office submits to the ministry: one CSV row for each circle.
 import { now } from '../../shared/api.js';
 import { toCsv, download } from '../../shared/csv.js';
+import { roundedPeople } from '../../shared/estimate.js';
 import { localizedName, rulebook } from '../../shared/rules.js';
 import { localDate } from '../../shared/i18n.js';
 import { texts } from './texts.js';
@@ -10,6 +11,7 @@ export function downloadReport(circles) {
   const rules = rulebook().value?.rules;
   const kinds = (rules?.categories ?? []).filter(kind => kind.graded !== false);
   const columns = texts.formColumns;
+  const hasEstimates = circles.some(circle => circle.isPopulationEstimated);
   download(
     `yike-circles-${localDate(now())}.csv`,
     toCsv([
@@ -30,14 +32,15 @@ export function downloadReport(circles) {
         columns.day,
         columns.rules,
         ...kinds.map(kind => localizedName(kind.name)),
+        ...(hasEstimates ? [texts.estimate] : []),
       ],
       ...circles.map(circle => [
         localizedName(circle.name),
         circle.point.lng,
         circle.point.lat,
         circle.minutes,
-        circle.people,
-        circle.households,
+        roundedPeople(circle.people, circle),
+        circle.households && roundedPeople(circle.households, circle),
         localizedName(rules?.grades.find(grade => grade.code === circle.grade)?.name) || texts.noGrade,
         texts.of(circle.basicPresent, circle.basicOf),
         texts.of(circle.qualityPresent, circle.qualityOf),
@@ -48,6 +51,7 @@ export function downloadReport(circles) {
         localDate(circle.at),
         `${rules?.name ?? ''} ${circle.rulebookVersion}`,
         ...kinds.map(kind => circle.categories.find(each => each.category === kind.code)?.outlets),
+        ...(hasEstimates ? [circle.isPopulationEstimated ? texts.estimate : ''] : []),
       ]),
     ]),
   );

@@ -18,6 +18,7 @@ export default {
   wishes: '居民建议',
   noWishes: '暂无新的建议。',
   circles: '生活圈公示',
+  estimate: '估算',
   noGrade: '未定级',
   askPeople: '发起调查',
   everybodyAsked: '每个登录的居民都会看到这个问题。',

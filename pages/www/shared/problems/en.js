@@ -247,6 +247,7 @@ export default {
   payment_required: 'Choose a payment method.',
   payment_under_way: 'The payment is being processed. Please wait.',
   calendar_unreadable: 'The file is not a readable iCalendar file.',
+  homes_unknown: 'The map has no homes or residential streets. Import a population file.',
   people_unknown: 'Import population data first.',
   period_refused: 'The end must come after the start.',
   person_limit_reached: 'You have reached your limit for today.',

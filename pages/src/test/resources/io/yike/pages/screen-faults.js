@@ -12,7 +12,7 @@ const LONGEST_WORD = 20;
 const CONTROLS = 'button, a[href], summary, select, textarea, input, [role=button]';
 const PICTURES = 'yike-map, yike-photo, canvas, img, svg, video, iframe';
 /** Dialogs, toasts and drop-down lists lie over the page on purpose, as do fixed and sticky elements. */
-const OVERLAYS = 'dialog, .toast, .file-menu .card, .found';
+const OVERLAYS = 'dialog, .toast, .file-menu .card, .found, .gap-menu';
 /** Elements whose inside the browser or a library lays out. */
 const OPAQUE = 'select, textarea, .swagger-ui';
 

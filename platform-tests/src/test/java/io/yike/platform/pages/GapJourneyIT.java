@@ -23,12 +23,14 @@ class GapJourneyIT {
         var city = demo.visit("operator", 1440, "en-GB");
 
         link(city, "Planning").click();
-        link(city, "See all").click();
-        city.getByText(CARE, new Page.GetByTextOptions().setExact(true)).click();
-        assertThat(city.locator("main")).containsText("where to open the next one");
-        assertThat(city.locator("main")).containsText("Coverage by district");
-        button(city, "Suggest sites").click();
-        var first = city.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Start: "))
+        button(city, "Category").click();
+        button(city, "See all").click();
+        link(city, CARE).click();
+        assertThat(city.locator(".gap-headline")).containsText("have no care for the elderly");
+        assertThat(city.locator(".gap-tag").first()).isVisible();
+        assertThat(Browsers.obstacles(city)).isEmpty();
+        link(city, "Find sites for new outlets").click();
+        var first = city.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Start project: "))
                 .first();
         assertThat(first).isVisible();
         assertThat(Browsers.obstacles(city)).isEmpty();
@@ -62,7 +64,6 @@ class GapJourneyIT {
     }
 
     private static Locator button(Page page, String name) {
-        return page.getByRole(
-                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
     }
 }
