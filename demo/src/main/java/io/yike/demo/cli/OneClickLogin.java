@@ -28,6 +28,9 @@ record OneClickLogin(URI gateway, DemoCity city, Player player) implements HttpH
     /// The query parameter with the order on which the operator's app opens.
     private static final String ORDER = "order";
 
+    /// The query parameter with the view on which the operator's app opens.
+    private static final String VIEW = "view";
+
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
@@ -61,8 +64,11 @@ record OneClickLogin(URI gateway, DemoCity city, Player player) implements HttpH
         }
         var page = city.enter(player, language);
         var orderId = DemoSite.parameter(exchange, ORDER);
+        var view = DemoSite.parameter(exchange, VIEW);
         if (orderId.matches("[0-9a-f-]{36}")) {
             page += "?view=orders&id=" + orderId;
+        } else if (view.matches("[a-z]{1,20}")) {
+            page += "?view=" + view;
         }
         // The cookie belongs to the host name that the browser used, so the redirect keeps that name.
         var host = String.valueOf(exchange.getRequestHeaders().getFirst("Host")).replaceAll(":\\d+$", "");

@@ -73,6 +73,9 @@ class PicturesIT {
             city.locator(".sections").getByText("Map").click();
             assertThat(city.locator(".map canvas").first()).isVisible();
             take(city, "city");
+            city.navigate(URI.create(city.url()).resolve("/city/?view=missing").toString());
+            assertThat(city.locator(".gap-map[aria-busy=false]")).isVisible();
+            take(city, "gap-map");
         }
     }
 

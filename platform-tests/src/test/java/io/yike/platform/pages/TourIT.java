@@ -108,6 +108,10 @@ class TourIT {
 
         app.waitForURL("**/city/**");
         assertThat(Api.get(app, "/session").at("/roles/0").asString()).isEqualTo("operator");
+
+        Page gaps = front.waitForPopup(ShoppingJourneyIT.link(front, "See the gap map")::click);
+        assertThat(gaps.locator(".gap-headline")).containsText("people");
+        gaps.close();
     }
 
     private Page openFrontPage(RunningDemo demo, int width) {

@@ -19,6 +19,7 @@ export default {
     agent: ['Help desk agent', 'Order for other residents'],
     developer: ['Developer', 'API keys, webhooks and logs'],
   },
+  gapMap: { title: 'See the gap map', means: 'Who lives too far from a shop, and where to open one' },
   asGuest: 'Shop as a guest',
   coverage: 'Neighbourhood coverage',
   join: 'Join as a store or courier',

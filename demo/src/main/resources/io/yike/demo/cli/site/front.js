@@ -40,11 +40,20 @@ const shortTour = (path, picture, { title, means }) =>
     >${icon('go')}</a
   >`;
 
+const hostOf = person => (hasHostNames ? `${person}.localhost` : location.hostname);
+
+const gapMapTile = () =>
+  html`<a class="card row across" target="_blank" href=${loginLink('operator', hostOf('operator'), 'view=missing')}
+    >${illustration('shopfront', 'red')}<span class="grow"
+      ><b>${texts.gapMap.title}</b><small>${texts.gapMap.means}</small></span
+    >${icon('go')}</a
+  >`;
+
 const tile = ([person, iconName]) =>
   html`<a
     class="card row"
     target="_blank"
-    href=${loginLink(person, hasHostNames ? `${person}.localhost` : location.hostname)}
+    href=${loginLink(person, hostOf(person))}
     ><span class="badge">${icon(iconName)}</span
     ><span class="grow"><b>${texts.people[person][0]}</b><small>${texts.people[person][1]}</small></span
     >${icon('go')}</a
@@ -86,6 +95,7 @@ const page = () =>
           <div class="more-tours">
             ${shortTour('/borrow', illustration('drill', 'gold'), texts.tours.borrow)}
             ${shortTour('/recycle', illustration('shirt', 'plum'), texts.tours.recycle)}
+            ${gapMapTile()}
           </div>
         </div>
         ${circleIllustration()}

@@ -20,6 +20,7 @@ export default {
     agent: ['Agente de apoio', 'Encomendar por outros residentes'],
     developer: ['Programador', 'Chaves da API, webhooks e registos'],
   },
+  gapMap: { title: 'Ver o mapa das lacunas', means: 'Quem mora longe de uma loja, e onde abrir uma' },
   asGuest: 'Comprar como visitante',
   coverage: 'Cobertura do bairro',
   join: 'Aderir como loja ou estafeta',

@@ -18,6 +18,7 @@ export default {
     agent: ['代办员', '替其他居民下单'],
     developer: ['开发者', '接口密钥、Webhook 和日志'],
   },
+  gapMap: { title: '查看缺口地图', means: '哪些居民离网点太远，新网点开在哪里' },
   asGuest: '以游客身份购物',
   coverage: '生活圈覆盖情况',
   join: '门店或骑手入驻',
