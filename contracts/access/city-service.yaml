@@ -63,6 +63,14 @@ city-service:
     any: {operator: plans new outlets}
   getGaps:
     any: {operator: plans new outlets}
+  getPopulation:
+    any: {operator: maintains the population data}
+  estimatePopulation:
+    any: {operator: maintains the population data}
+  getGapSummary:
+    any: {operator: plans new outlets}
+  getHomes:
+    any: {operator: plans new outlets}
   studySites:
     any: {operator: plans new outlets}
   getSiteStudy:

@@ -22,6 +22,7 @@ tags:
   - {name: Holidays, description: 'The days on which stores, facilities, couriers and pickups rest, unless they opt out.'}
   - {name: People, description: Population data.}
   - {name: Reach, description: 'Walking reach, coverage and gaps.'}
+  - {name: Gap map, description: 'Walks from single homes, the largest gaps, and a population that is estimated from the map.'}
   - {name: Sites, description: 'Vacant spaces, and site studies for new outlets.'}
   - {name: Places, description: 'Address search, reverse geocoding and the city''s address list.'}
   - {name: Projects, description: 'Projects that turn a need into an outlet, and their results.'}
@@ -886,6 +887,106 @@ paths:
         '422': {$ref: '#/components/responses/Refused'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/population:
+    get:
+      tags: [Gap map]
+      operationId: getPopulation
+      summary: Get the population's source and the homes on the map
+      responses:
+        '200':
+          description: The current population, and the homes that an estimate would use.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PopulationStatus'}
+              example: {source: estimate, people: 40000, asOf: '2026-12-01T08:00:00Z', districts: [], map: {bounds: {south: 41.14, west: -8.62, north: 41.16, east: -8.59}, method: buildings, certainHomes: 307, possibleHomes: 5191, streetMetres: 23000, streetMetresWithoutBuildings: 6000}}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/population-estimates:
+    post:
+      tags: [Gap map]
+      operationId: estimatePopulation
+      summary: Estimate the population from its total
+      description: |-
+        Distributes the total over the homes that the city's OpenStreetMap extract has inside the city's bounds, and imports the extract's outlets in the same transaction. The estimate replaces the previous population, and a population import replaces the estimate. Results that use it have `isPopulationEstimated`.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewPopulationEstimate'}
+            example: {people: 40000}
+      responses:
+        '201':
+          description: The estimate is now the city's population.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PopulationEstimate'}
+              example: {people: 40000, homes: 5498, method: buildings, outletsAdded: 812, outletImportId: 0193a000-0000-7000-8000-000000000002}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/KeyInProgress'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/Refused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/gap-summary:
+    get:
+      tags: [Gap map]
+      operationId: getGapSummary
+      summary: Get a category's coverage by home, and its largest gaps
+      description: |-
+        Distributes the people of each cell over its homes, and measures the walk from each home. `GET /v1/coverage` measures one walk for each cell, so its figures can differ.
+      parameters:
+        - {name: category, in: query, description: 'A category of the rulebook. Default: the basic category with the most people out of reach, among those that have an outlet.', schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
+        - {$ref: '#/components/parameters/Minutes'}
+        - {$ref: '#/components/parameters/Pace'}
+        - {$ref: '#/components/parameters/District'}
+      responses:
+        '200':
+          description: Without a population, all counts are 0.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GapSummary'}
+              example: {category: pharmacy, minutes: 8, pace: usual, isEstimated: false, isPopulationEstimated: true, people: {near: 14000, within: 13500, beyond: 7000, far: 4000, unknown: 1500}, targetPercent: 95, bounds: {south: 41.14, west: -8.62, north: 41.16, east: -8.59}, categories: [{category: pharmacy, minutes: 8, outlets: 19, outOfReach: 11000, unknown: 1500}], gaps: [{rank: 1, name: São Domingos, point: {lat: 41.1425, lng: -8.6155}, people: 4100, minutes: 11, alsoMissing: [hairdresser], outline: [41141000, -8617000, 3000, 0, 0, 3000]}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Refused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/homes:
+    get:
+      tags: [Gap map]
+      operationId: getHomes
+      summary: Get the homes and their walks in a bounding box
+      description: |-
+        Returns at most 12,000 shapes. If the box has more homes, they are combined into cells. Without `category`, the response has the homes of the map without people or walks, also before the city has a population.
+      parameters:
+        - {name: bbox, in: query, required: true, description: 'Bounding box: west, south, east, north.', schema: {type: string, maxLength: 80, pattern: '^-?[0-9.]{1,18}(,-?[0-9.]{1,18}){3}$'}, example: '121.45,31.21,121.49,31.25'}
+        - {name: category, in: query, description: The category to whose outlets the walks are measured., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
+        - {$ref: '#/components/parameters/Minutes'}
+        - {$ref: '#/components/parameters/Pace'}
+        - {$ref: '#/components/parameters/District'}
+        - {name: studyId, in: query, description: 'Adds the walks after the sites of this study have opened. The study''s category, minutes and pace replace those of the request.', schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The homes, outlets and streets without buildings in the box.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HomeMap'}
+              example: {isEstimated: false, isPopulationEstimated: true, homes: [{shape: building, outline: [41141000, -8617000, 100, 0, 0, 150, -100, 0], people: 7, minutes: 11, band: beyond}], outlets: [{outletId: 0193a000-0000-7000-8000-000000000001, name: Farmácia Central, point: {lat: 41.1471, lng: -8.6112}}], streetsWithoutBuildings: [{outline: [41151000, -8601000, 400, 120]}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Refused'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/site-studies:
     post:
       tags: [Sites]
@@ -1393,6 +1494,7 @@ components:
     CategoryFilter: {name: category, in: query, description: Filters by category., schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
     Minutes: {name: minutes, in: query, description: 'Maximum walking time, in minutes.', schema: {type: integer, format: int32, minimum: 1, maximum: 60}, example: 15}
     Pace: {name: pace, in: query, description: 'Walking pace: `usual` or `elder`.', schema: {$ref: '#/components/schemas/Pace'}}
+    District: {name: district, in: query, description: 'Counts only the homes of this district of the population file. Default: the whole city.', schema: {type: string, minLength: 1, maxLength: 120}}
     Days: {name: days, in: query, description: 'Period in which unmet demand is counted, in days: 7, 30, 90 or 365. Default: 90.', schema: {type: integer, format: int32, minimum: 7, maximum: 365, default: 90}}
   responses:
     CalendarUnreadable:
@@ -1434,7 +1536,7 @@ components:
             idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}}
             survey_over: {value: {type: 'urn:yike:problem:survey_over', title: The survey has ended, status: 409, code: survey_over}}
     Refused:
-      description: 'The request violates a rule: the key was used with another request (`idempotency_key_reused`); the file names another coordinate system than `datum` (`datum_conflict`); the category is not in the rulebook (`category_unknown`); the outlet (`outlet_unknown`), outlet source (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) does not exist; no vacant space suits the category (`no_space`); no population data is imported (`people_unknown`); the rules are inconsistent (`rules_invalid`, with the error as the code of its field); opening hours overlap (`hours_overlap`); the resident is not specified (`resident_required`) or has not consented (`resident_unknown`); no line of the file was imported (`nothing_imported`).'
+      description: 'The request violates a rule: the key was used with another request (`idempotency_key_reused`); the file names another coordinate system than `datum` (`datum_conflict`); the category is not in the rulebook (`category_unknown`); the outlet (`outlet_unknown`), outlet source (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) does not exist; no vacant space suits the category (`no_space`); no population data is imported (`people_unknown`); the city''s map has no homes or residential streets (`homes_unknown`); the rules are inconsistent (`rules_invalid`, with the error as the code of its field); opening hours overlap (`hours_overlap`); the resident is not specified (`resident_required`) or has not consented (`resident_unknown`); no line of the file was imported (`nothing_imported`).'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1451,6 +1553,7 @@ components:
             wish_unknown: {value: {type: 'urn:yike:problem:wish_unknown', title: 'No such wish', status: 422, code: wish_unknown}}
             no_space: {value: {type: 'urn:yike:problem:no_space', title: No vacant space suits this category, status: 422, code: no_space}}
             people_unknown: {value: {type: 'urn:yike:problem:people_unknown', title: No population data has been imported, status: 422, code: people_unknown}}
+            homes_unknown: {value: {type: 'urn:yike:problem:homes_unknown', title: The city's map has no homes or residential streets, status: 422, code: homes_unknown}}
             rules_invalid: {value: {type: 'urn:yike:problem:rules_invalid', title: 'The rules contradict each other', status: 422, code: rules_invalid}}
             hours_overlap: {value: {type: 'urn:yike:problem:hours_overlap', title: 'Opening hours overlap', status: 422, code: hours_overlap}}
             resident_required: {value: {type: 'urn:yike:problem:resident_required', title: The resident must be specified, status: 422, code: resident_required}}
@@ -1999,6 +2102,7 @@ components:
         streetsAsOf: {type: string, format: date-time, description: 'The date of the street map, if known.'}
         peopleAsOf: {type: string, format: date-time, description: When the population was imported.}
         isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map. Default: false.'}
         categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCoverage'}, description: The coverage of each category.}
     CoverageDay:
       type: object
@@ -2007,6 +2111,7 @@ components:
       properties:
         day: {type: string, format: date, description: 'The day, in the city''s time zone.'}
         reachedPercent: {type: number, format: double, minimum: 0, maximum: 100, description: 'Percentage of people who reach an outlet, among those whose reach is known.'}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map. Default: false.'}
     DistrictCoverage:
       type: object
       additionalProperties: false
@@ -2052,11 +2157,157 @@ components:
         pace: {$ref: '#/components/schemas/Pace'}
         days: {type: integer, format: int32, minimum: 0, maximum: 365, description: 'Period in which unmet demand is counted, in days.'}
         isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map. Default: false.'}
         people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: The total population.}
         reached: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people who reach an outlet.}
         unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people whose reach is unknown.}
         cells: {type: array, maxItems: 200000, items: {$ref: '#/components/schemas/GapCell'}, description: 'The cells of the map, each 0.0025° wide.'}
         squares: {type: array, maxItems: 200000, items: {$ref: '#/components/schemas/GapSquare'}, description: 'The unmet demand of cells with fewer than 5 cases, combined into 0.01° squares.'}
+    HomeMethod: {type: string, enum: [buildings, streets], description: 'Where an estimate puts people. `buildings`: in the buildings that may be homes. `streets`: along residential streets, because most of them have no buildings on the map.'}
+    WalkBand: {type: string, enum: [near, within, beyond, far, unknown], description: 'A walk compared with its limit. `near`: up to half. `within`: up to the limit. `beyond`: up to 1.5 times. `far`: longer, or no outlet. `unknown`: at the edge of the map, or too far from any street.'}
+    MapHomes:
+      type: object
+      additionalProperties: false
+      description: 'The homes that the city''s OpenStreetMap extract has inside the city''s bounds.'
+      required: [bounds, method, certainHomes, possibleHomes, streetMetres, streetMetresWithoutBuildings]
+      properties:
+        bounds: {$ref: '#/components/schemas/Area', description: 'The city''s bounds, or those of the homes if the city has none.'}
+        method: {$ref: '#/components/schemas/HomeMethod'}
+        certainHomes: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of buildings that are marked as homes or stand on residential land.'}
+        possibleHomes: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of other buildings that may be homes.'}
+        streetMetres: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Length of the residential streets, in metres.'}
+        streetMetresWithoutBuildings: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Length of the residential streets with no building within 50 m, in metres.'}
+    PopulationStatus:
+      type: object
+      additionalProperties: false
+      required: [source, people, districts]
+      properties:
+        source: {type: string, enum: [none, estimate, file], description: Where the current population comes from.}
+        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'The total population.'}
+        asOf: {type: string, format: date-time, description: When the population was imported or estimated.}
+        districts: {type: array, maxItems: 2000, items: {type: string}, description: 'The districts that the population file names, sorted.'}
+        map: {$ref: '#/components/schemas/MapHomes', description: 'Absent if the city has no extract, or the extract has no homes or residential streets.'}
+    NewPopulationEstimate:
+      type: object
+      additionalProperties: false
+      required: [people]
+      properties:
+        people: {type: integer, format: int32, minimum: 1, maximum: 100000000, description: Number of people who live inside the city's bounds.}
+        importsOutlets: {type: boolean, default: true, description: 'Whether to import the outlets of the map too. Default: true.'}
+    PopulationEstimate:
+      type: object
+      additionalProperties: false
+      required: [people, homes, method, outletsAdded]
+      properties:
+        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'The total population.'}
+        homes: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of buildings or pieces of street that the people are distributed over.'}
+        method: {$ref: '#/components/schemas/HomeMethod'}
+        outletsAdded: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of new outlets from the map.'}
+        outletImportId: {type: string, format: uuid, description: The import of the map's outlets. Absent if there was none.}
+    PeopleByWalk:
+      type: object
+      additionalProperties: false
+      description: 'The population by its walk to the nearest outlet.'
+      required: [near, within, beyond, far, unknown]
+      properties:
+        near: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People whose walk is at most half of the limit.'}
+        within: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People whose walk is longer, but within the limit.'}
+        beyond: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People whose walk is over the limit, and at most 1.5 times as long.'}
+        far: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People who have a longer walk, or no outlet.'}
+        unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People whose reach is unknown.'}
+    CategoryGap:
+      type: object
+      additionalProperties: false
+      required: [category, minutes, outlets, outOfReach, unknown]
+      properties:
+        category: {$ref: '#/components/schemas/CategoryCode'}
+        minutes: {type: integer, format: int32, minimum: 0, maximum: 60, description: 'Maximum walking time, in minutes.'}
+        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of active outlets in the city.'}
+        outOfReach: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'Number of people who reach no outlet.'}
+        unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'Number of people whose reach is unknown.'}
+    NamedGap:
+      type: object
+      additionalProperties: false
+      description: 'The people out of reach in a circle of 270 m radius, without those of larger gaps.'
+      required: [rank, point, people, alsoMissing, outline]
+      properties:
+        rank: {type: integer, format: int32, minimum: 1, maximum: 50, description: 'The position by people, counted from 1.'}
+        name: {type: string, minLength: 1, maxLength: 300, description: 'A neighbourhood or estate within 230 m, or else the nearest street. Absent if the map names none nearby.'}
+        secondName: {type: string, minLength: 1, maxLength: 300, description: 'The English name, if the map has a different one.'}
+        point: {$ref: '#/components/schemas/GeoPoint', description: 'The centre of the gap''s people.'}
+        people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'Number of people who reach no outlet.'}
+        minutes: {type: integer, format: int32, minimum: 0, maximum: 600, description: 'Their average walk to the nearest outlet, in minutes. Absent if some of them have no outlet within 10 km.'}
+        alsoMissing: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: 'Other basic categories that have outlets in the city, but none in reach of most of these people.'}
+        outline: {type: array, maxItems: 200000, items: {type: integer, format: int32}, description: 'The convex hull of the gap''s homes. Pairs of latitude and longitude in millionths of a WGS 84 degree; each pair after the first is the difference from the previous point.'}
+    GapSummary:
+      type: object
+      additionalProperties: false
+      required: [category, minutes, pace, isEstimated, isPopulationEstimated, people, categories, gaps]
+      properties:
+        category: {$ref: '#/components/schemas/CategoryCode'}
+        minutes: {type: integer, format: int32, minimum: 0, maximum: 60, description: 'Maximum walking time, in minutes.'}
+        pace: {$ref: '#/components/schemas/Pace'}
+        isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map.'}
+        people: {$ref: '#/components/schemas/PeopleByWalk'}
+        targetPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: The target percentage from the rulebook.}
+        bounds: {$ref: '#/components/schemas/Area', description: 'The bounding box of the counted homes. Absent without a population.'}
+        categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryGap'}, description: 'All categories, most people out of reach first. Those without any outlet come last.'}
+        gaps: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/NamedGap'}, description: 'The largest gaps, most people first.'}
+    Home:
+      type: object
+      additionalProperties: false
+      description: 'A cell that combines homes has the walk of its median resident.'
+      required: [shape, outline]
+      properties:
+        shape: {type: string, enum: [building, street, cell], description: '`building`: a polygon. `street`: a line, along which people are assumed to live. `cell`: a rectangle that combines homes, or has people but no homes on the map.'}
+        outline: {type: array, maxItems: 200000, items: {type: integer, format: int32}, description: 'The polygon or line. Pairs of latitude and longitude in millionths of a WGS 84 degree; each pair after the first is the difference from the previous point.'}
+        isCertain: {type: boolean, description: 'Without a category: whether the building is marked as a home or stands on residential land.'}
+        people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of people.'}
+        minutes: {type: integer, format: int32, minimum: 0, maximum: 600, description: 'Walk to the nearest known outlet, in minutes. Absent if the reach is unknown, or no outlet is within 10 km.'}
+        band: {$ref: '#/components/schemas/WalkBand'}
+        minutesAfter: {type: integer, format: int32, minimum: 0, maximum: 600, description: 'With a study: the walk in minutes after its sites and planned projects have opened. Absent unless one of them is within the limit and shortens the walk.'}
+        bandAfter: {$ref: '#/components/schemas/WalkBand', description: 'The band of `minutesAfter`.'}
+        site: {type: integer, format: int32, minimum: 1, maximum: 50, description: 'The rank of the first site that gives the home an outlet in reach. Absent if the home already has one, or gets none.'}
+    MapOutlet:
+      type: object
+      additionalProperties: false
+      required: [outletId, name, point]
+      properties:
+        outletId: {type: string, format: uuid, description: The ID of the outlet.}
+        name: {type: string, minLength: 1, maxLength: 300, description: 'The name of the outlet.'}
+        secondName: {type: string, minLength: 1, maxLength: 300, description: 'The name in a second language, if any.'}
+        point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of the outlet.'}
+    MapStreet:
+      type: object
+      additionalProperties: false
+      required: [outline]
+      properties:
+        outline: {type: array, maxItems: 200000, items: {type: integer, format: int32}, description: 'The line. Pairs of latitude and longitude in millionths of a WGS 84 degree; each pair after the first is the difference from the previous point.'}
+    HomeMap:
+      type: object
+      additionalProperties: false
+      required: [isEstimated, isPopulationEstimated, homes, outlets, streetsWithoutBuildings]
+      properties:
+        isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map.'}
+        homes: {type: array, maxItems: 12000, items: {$ref: '#/components/schemas/Home'}, description: 'The homes in the box.'}
+        outlets: {type: array, maxItems: 3000, items: {$ref: '#/components/schemas/MapOutlet'}, description: 'The category''s active outlets in the box. If it has more than 3,000, an even sample.'}
+        streetsWithoutBuildings: {type: array, maxItems: 3000, items: {$ref: '#/components/schemas/MapStreet'}, description: 'Residential streets with no building within 50 m; the 3,000 longest if the box has more. Empty with the method `streets`.'}
+    StreetSite:
+      type: object
+      additionalProperties: false
+      description: 'A point on a street near which to look for a space. No vacant space is known there.'
+      required: [rank, point, people, cases]
+      properties:
+        rank: {type: integer, format: int32, minimum: 1, maximum: 50, description: 'The position of the site among the chosen ones, counted from 1.'}
+        name: {type: string, minLength: 1, maxLength: 300, description: 'The name of the street, or of the nearest named one. Absent if the map names none nearby.'}
+        secondName: {type: string, minLength: 1, maxLength: 300, description: 'The English name, if the map has a different one.'}
+        point: {$ref: '#/components/schemas/GeoPoint', description: 'The point on the street.'}
+        people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Additional people who reach an outlet. With the aim `walk`, people whose walk becomes shorter.'}
+        cases: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of cases of unmet demand near the site.'}
+        walkBefore: {type: number, format: double, minimum: 0, maximum: 600, description: 'Average walk of these people today, in minutes. Absent if some of them have no outlet within 10 km.'}
+        walkAfter: {type: number, format: double, minimum: 0, maximum: 600, description: 'Average walk of these people to this site, in minutes.'}
     SiteAim: {type: string, description: '`reach`: maximises the number of people with an outlet within the time limit. `walk`: minimises total walking time, including that of people who already reach an outlet. Default: `reach`.', enum: [reach, walk], default: reach}
     SiteQuestion:
       type: object
@@ -2071,6 +2322,10 @@ components:
         ordersShare: {type: number, format: double, minimum: 0, maximum: 1, description: 'Weight of unmet demand. Default: the rulebook''s value.'}
         countsProjects: {type: boolean, description: Whether accepted projects count as existing outlets.}
         aim: {$ref: '#/components/schemas/SiteAim'}
+        byHome: {type: boolean, description: 'Measures the walk from each home, as `GET /v1/gap-summary` does, instead of one walk for each cell. Default: false.'}
+        candidates: {type: string, enum: [spaces, streets, spaces_or_streets], description: '`spaces`: vacant spaces. `streets`: points on the streets near people out of reach. `spaces_or_streets`: points on streets only if no vacant space suits the category and reaches the `gap`. Default: `spaces`.'}
+        gap: {$ref: '#/components/schemas/GeoPoint', description: 'The `point` of a gap from `GET /v1/gap-summary`. The sites must reach this gap, and its people come first. Default: the whole city.'}
+        district: {type: string, minLength: 1, maxLength: 120, description: 'Counts only the people of this district of the population file. Default: the whole city.'}
     ChosenSite:
       type: object
       additionalProperties: false
@@ -2082,6 +2337,9 @@ components:
         point: {$ref: '#/components/schemas/GeoPoint', description: The location of the space.}
         people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Additional people who reach an outlet. With the aim `walk`, people whose walk becomes shorter.'}
         cases: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of cases of unmet demand near the site.}
+        walkBefore: {type: number, format: double, minimum: 0, maximum: 600, description: 'Average walk of these people today, in minutes. Absent if some of them have no outlet within 10 km.'}
+        walkAfter: {type: number, format: double, minimum: 0, maximum: 600, description: 'Average walk of these people to this site, in minutes.'}
+        squareMetres: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: 'Floor area of the space in square metres, if known.'}
     CurvePoint:
       type: object
       additionalProperties: false
@@ -2109,6 +2367,9 @@ components:
         people: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'People counted by the study. As in the coverage, people whose reach is unknown (at the edge of the map or far from any street) are left out.'}
         reachedBefore: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people who reach an outlet without the new sites.}
         sites: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/ChosenSite'}, description: 'The chosen sites, by rank.'}
+        streetSites: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/StreetSite'}, description: 'The chosen points on streets, by rank. If the study considered such points, `sites` is empty and `spaces` is 0. Otherwise this list is empty.'}
+        planned: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/GeoPoint'}, description: The locations of the projects that the study counted as existing outlets.}
+        remainingGap: {$ref: '#/components/schemas/NamedGap', description: 'With `byHome`: the largest gap that remains with the chosen sites, if any.'}
         curve: {type: array, maxItems: 51, items: {$ref: '#/components/schemas/CurvePoint'}, description: The number of people reached for each number of sites.}
         sitesFor95Percent: {type: integer, format: int32, minimum: 0, maximum: 2000, description: Number of sites needed for 95 % of the people to reach an outlet. Absent if these sites do not achieve that.}
         withinPercentOfBest: {type: number, format: double, minimum: 0, maximum: 100, description: No other choice of sites is better by more than this percentage.}
@@ -2118,6 +2379,7 @@ components:
         walkAfter: {type: number, format: double, minimum: 0, maximum: 600, description: 'The same average with the chosen sites, in minutes.'}
         without: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/PeopleWithout'}, description: The cells with the most people who would still reach no outlet.}
         isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map. Default: false.'}
         asOf: {type: string, format: date-time, description: When the study was made.}
     NewNeed:
       type: object
@@ -2291,6 +2553,7 @@ components:
         version: {type: integer, format: int32, minimum: 1, maximum: 1000000, description: The version number of the circle's assessment.}
         at: {type: string, format: date-time, description: When this version was made.}
         grade: {$ref: '#/components/schemas/CategoryCode', description: 'The grade in this version, if the circle had one.'}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map. Default: false.'}
     Circle:
       type: object
       additionalProperties: false
@@ -2309,6 +2572,7 @@ components:
         qualityPresent: {type: integer, format: int32, minimum: 0, maximum: 200, description: Number of `quality` categories that are present.}
         qualityOf: {type: integer, format: int32, minimum: 0, maximum: 200, description: Number of `quality` categories in the rulebook.}
         people: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Population of the circle.}
+        isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map. Show this with the grade and with figures of people or households. Default: false.'}
         unknownPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: Percentage of the population whose reach is unknown.}
         chainPercent: {type: integer, format: int32, minimum: 0, maximum: 100, description: Percentage of the circle's outlets that belong to chains. Absent if it has no outlets.}
         squareMetresPer100Households: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Known floor area of outlets per 100 households, in square metres. Absent if no floor area is known.'}

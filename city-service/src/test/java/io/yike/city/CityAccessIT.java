@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks the access rules of every operation by calling it in every role.
-class CityAccessIT extends CityTestBase {
+class CityAccessIT extends MappedCityTestBase {
 
     private static final Caller OPERATOR = Tokens.operator();
     private static final String REGISTER =
@@ -183,6 +183,15 @@ class CityAccessIT extends CityTestBase {
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/coverage-history?category=pharmacy"))
                 .on("getGaps")
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/gaps?category=pharmacy"))
+                .on("getPopulation")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/population"))
+                .on("estimatePopulation")
+                .as(Role.OPERATOR, () -> by(OPERATOR).post("/v1/population-estimates", Map.of("people", 1_000)))
+                .on("getGapSummary")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/gap-summary"))
+                .on("getHomes")
+                .free("studyId", "studies are the city's")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/homes?bbox=121.47,31.23,121.48,31.24"))
                 .on("studySites")
                 .free("spaces", "idle spaces are the city's")
                 .as(Role.OPERATOR, () -> by(OPERATOR).post("/v1/site-studies", study()))

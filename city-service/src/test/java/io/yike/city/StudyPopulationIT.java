@@ -4,30 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.yike.kit.testing.ApiResponse;
-import io.yike.osm.ExtractWriter;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /// The coverage and a site study count the same people, in a city whose extract reaches 4 km from its centre.
-@DirtiesContext
-class StudyPopulationIT extends CityTestBase {
-
-    /// Sets YIKE_STREETS, the street map variable that city-service shares with the gateway.
-    @DynamicPropertySource
-    static void streets(DynamicPropertyRegistry properties) throws IOException {
-        Path file =
-                ExtractWriter.grid(CityFixture.LAT, CityFixture.LNG, 41, 200).write(Path.of("target", "study.osm.pbf"));
-        properties.add("YIKE_STREETS", file::toString);
-    }
+class StudyPopulationIT extends MappedCityTestBase {
 
     @Test
     void leavesOutThePeopleThatTheCoverageLeavesOut() {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the smallest area that contains a point.
-final class Outlines<T> {
+public final class Outlines<T> {
 
     private static final double CELLS_PER_DEGREE = 200;
 
@@ -22,7 +22,7 @@ final class Outlines<T> {
     private record Outline<T>(Line ring, double extent, T value) {}
 
     /// Adds the outlines of an area. Lines that are not closed rings are ignored.
-    void add(List<Line> rings, T value) {
+    public void add(List<Line> rings, T value) {
         for (Line ring : rings) {
             var rows =
                     IntStream.range(0, ring.size()).mapToDouble(ring::latitude).summaryStatistics();
@@ -41,7 +41,7 @@ final class Outlines<T> {
         }
     }
 
-    @Nullable T findContaining(Coordinate point) {
+    public @Nullable T findContaining(Coordinate point) {
         Outline<T> smallest = null;
         for (Outline<T> outline :
                 cells.getOrDefault(List.of(cell(point.latitude()), cell(point.longitude())), List.of())) {

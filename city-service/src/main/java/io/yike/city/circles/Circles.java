@@ -46,13 +46,15 @@ class Circles {
     /// @param grade null below the lowest grade, and while the coverage of too many people is unknown
     /// @param unknownPercent the share of the circle's people whose coverage is unknown
     /// @param figures null in versions that were stored before figures existed
+    /// @param isPopulationEstimated true, or else null as in the versions of earlier releases
     record Page(
             int rulebookVersion,
             @Nullable String grade,
             List<CategoryCount> categories,
             long people,
             int unknownPercent,
-            @Nullable Figures figures) {
+            @Nullable Figures figures,
+            @Nullable Boolean isPopulationEstimated) {
 
         Page {
             categories = List.copyOf(categories);
@@ -96,7 +98,7 @@ class Circles {
     record Version(Circle circle, int number, Page page, Instant at) {}
 
     /// An entry in the version history of a circle's page.
-    record HistoryEntry(int number, Instant at, @Nullable String grade) {}
+    record HistoryEntry(int number, Instant at, @Nullable String grade, boolean isPopulationEstimated) {}
 
     void put(Circle circle) {
         jdbc.sql("""
@@ -158,13 +160,15 @@ class Circles {
 
     /// Returns the newest entries first.
     List<HistoryEntry> history(String circleId) {
-        return jdbc.sql(
-                        "SELECT version, at, grade FROM circle_version WHERE circle_id = :id ORDER BY version DESC LIMIT 1000")
+        return jdbc.sql("""
+                        SELECT version, at, grade, page @> '{"isPopulationEstimated": true}' AS is_estimated
+                          FROM circle_version WHERE circle_id = :id ORDER BY version DESC LIMIT 1000""")
                 .param("id", circleId)
                 .query(Row.to(row -> new HistoryEntry(
                         row.integer("version"),
                         row.instant("at"),
-                        row.findText("grade").orElse(null))))
+                        row.findText("grade").orElse(null),
+row.flag("is_estimated"))))
                 .list();
     }
 

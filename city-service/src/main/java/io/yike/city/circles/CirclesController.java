@@ -138,6 +138,7 @@ class CirclesController implements CirclesApi {
                 .qualityPresent(page.countPresent(Tier.QUALITY))
                 .qualityOf(page.countCategories(Tier.QUALITY))
                 .people((int) page.people())
+                .isPopulationEstimated(page.isPopulationEstimated())
                 .unknownPercent(page.unknownPercent())
                 .categories(page.categories().stream()
                         .map(one -> new CircleCategoryJson(
@@ -146,7 +147,7 @@ class CirclesController implements CirclesApi {
                 .satisfaction(satisfaction(surveys.ofCircle(
                         circle.id(), circle.point(), Pace.USUAL.metresIn(circle.minutes(), rulebooks.rules()), until)))
                 .versions(versions.stream()
-                        .map(entry -> new CircleVersionJson(entry.number(), time(entry.at())).grade(entry.grade()))
+                        .map(entry -> new CircleVersionJson(entry.number(), time(entry.at())).grade(entry.grade()).isPopulationEstimated(entry.isPopulationEstimated() ? true : null))
                         .toList());
     }
 

@@ -146,7 +146,8 @@ class GradeCircles {
         }
         int unknownPercent = people == 0 ? 0 : (int) Math.ceil(100.0 * unknownPeople / people);
         Figures figures = Figures.of(rules.households(people), outletsById.values());
-        Page ungraded = new Page(layers.rulebook().version(), null, categoryCounts, people, unknownPercent, figures);
+        Boolean isEstimated = layers.isPopulationEstimated() ? true : null;
+        Page ungraded = new Page(layers.rulebook().version(), null, categoryCounts, people, unknownPercent, figures, isEstimated);
         return unknownPercent > rules.maxUnknownPercent()
                 ? ungraded
                 : new Page(
@@ -155,7 +156,8 @@ class GradeCircles {
                         categoryCounts,
                         people,
                         unknownPercent,
-                        figures);
+                        figures,
+isEstimated);
     }
 
     private static @Nullable String grade(Page page, Rules rules) {

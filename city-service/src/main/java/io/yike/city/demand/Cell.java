@@ -10,6 +10,9 @@ public record Cell(int row, int column) implements Comparable<Cell> {
 
     private static final double PER_DEGREE = 400;
 
+    /// The length of each side.
+    public static final double DEGREES = 1 / PER_DEGREE;
+
     /// The number of cells along each side of a square.
     private static final int PER_SQUARE = 4;
 

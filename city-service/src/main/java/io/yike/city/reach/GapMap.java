@@ -62,6 +62,22 @@ public final class GapMap {
         return null;
     }
 
+    /// Returns the metres from a place to the nearest known outlet of a category; −1 if there is none.
+    public int metres(int place, int supply) {
+        return walks[supply][place];
+    }
+
+    /// Returns the longest acceptable walk to a category, in metres.
+    public int limit(int supply) {
+        return supplies.get(supply).metres();
+    }
+
+    public WalkBand band(int place, int supply) {
+        return walk(place, supply).verdict() == Walk.Verdict.UNKNOWN
+                ? WalkBand.UNKNOWN
+                : WalkBand.of(metres(place, supply), limit(supply));
+    }
+
     /// Returns the walk from a place to a category. Both arguments are list indexes.
     public Walk walk(int place, int supply) {
         return Walk.of(walks[supply][place], toEdge[place], supplies.get(supply).metres());

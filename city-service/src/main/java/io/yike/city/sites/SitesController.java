@@ -1,8 +1,6 @@
 package io.yike.city.sites;
 
 import static io.yike.kit.wire.WireValues.constant;
-import static io.yike.kit.wire.WireValues.time;
-import static io.yike.kit.wire.WireValues.wireValue;
 
 import io.yike.city.imports.ImportSettingsFactory;
 import io.yike.city.register.ImportSettings;
@@ -10,7 +8,7 @@ import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules.Category;
 import io.yike.city.sites.ImportSpaces.Imported;
 import io.yike.city.sites.Spaces.Space;
-import io.yike.city.sites.StudySites.Chosen;
+import io.yike.city.sites.StudySites.Candidates;
 import io.yike.city.sites.StudySites.Study;
 import io.yike.city.sites.StudySites.StudyRequest;
 import io.yike.city.walking.CityMap.Pace;
@@ -19,11 +17,7 @@ import io.yike.city.wire.Refusals;
 import io.yike.city.wire.TableReadings;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.SitesApi;
-import io.yike.contracts.city.model.ChosenSiteJson;
-import io.yike.contracts.city.model.CurvePointJson;
 import io.yike.contracts.city.model.NewSpaceJson;
-import io.yike.contracts.city.model.PaceJson;
-import io.yike.contracts.city.model.PeopleWithoutJson;
 import io.yike.contracts.city.model.SiteAimJson;
 import io.yike.contracts.city.model.SiteQuestionJson;
 import io.yike.contracts.city.model.SiteStudyJson;
@@ -33,8 +27,6 @@ import io.yike.contracts.city.model.SpaceListJson;
 import io.yike.kit.compute.LongComputation;
 import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
-import io.yike.kit.jdbc.Row;
-import io.yike.kit.json.StoredJson;
 import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
@@ -43,16 +35,13 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.json.JsonMapper;
 
-/// The HTTP API for idle spaces and site studies. A study is stored as its JSON response.
+/// The HTTP API for idle spaces and site studies.
 @RestController
 class SitesController implements SitesApi {
 
@@ -68,8 +57,7 @@ class SitesController implements SitesApi {
     private final Rulebooks rulebooks;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
-    private final JdbcClient jdbc;
-    private final JsonMapper json;
+    private final Studies studies;
     private final Ids ids;
     private final Clock clock;
 
@@ -81,8 +69,7 @@ class SitesController implements SitesApi {
             Rulebooks rulebooks,
             Idempotency idempotency,
             CurrentCaller currentCaller,
-            JdbcClient jdbc,
-            JsonMapper json,
+            Studies studies,
             Ids ids,
             Clock clock) {
         this.spaces = spaces;
@@ -92,8 +79,7 @@ class SitesController implements SitesApi {
         this.rulebooks = rulebooks;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
-        this.jdbc = jdbc;
-        this.json = json;
+        this.studies = studies;
         this.ids = ids;
         this.clock = clock;
     }
@@ -182,10 +168,7 @@ class SitesController implements SitesApi {
                     .filter(space -> space.isAvailableFor(category.code())
                             && (requestedSpaceIds.isEmpty() || requestedSpaceIds.contains(space.id())))
                     .toList();
-            if (candidateSpaces.isEmpty()) {
-                throw Refusals.unprocessable("no_space", "No vacant space suits this category", "spaces");
-            }
-            Study study = studySites.study(new StudyRequest(
+            StudyRequest request = new StudyRequest(
                     category,
                     body.getCount(),
                     body.getMinutes(),
@@ -195,17 +178,23 @@ class SitesController implements SitesApi {
                     candidateSpaces,
                     Boolean.TRUE.equals(body.getCountsProjects()) ? spaces.listPlanned(category.code()) : List.of(),
                     body.getOrdersShare(),
-                    body.getAim() == SiteAimJson.WALK));
+                    body.getAim() == SiteAimJson.WALK,
+                    Boolean.TRUE.equals(body.getByHome()),
+                    body.getCandidates() == null
+                            ? Candidates.SPACES
+                            : constant(Candidates.class, body.getCandidates().getValue()),
+                    Places.coordinateOrNull(body.getGap()),
+                    body.getDistrict());
+            Study study = studySites
+                    .study(request)
+                    .orElseThrow(
+                            () -> Refusals.unprocessable("no_space", "No vacant space suits this category", "spaces"));
             if (study.layers().people() == 0) {
                 throw Refusals.unprocessable("people_unknown", "No population data has been imported", "category");
             }
             Instant now = clock.instant();
-            SiteStudyJson answer = json(category, study, candidateSpaces.size(), now);
-            jdbc.sql("INSERT INTO site_study (study_id, answer, made_at) VALUES (:id, CAST(:answer AS jsonb), :now)")
-                    .param("id", answer.getStudyId())
-                    .param("answer", json.writeValueAsString(answer))
-                    .param("now", Row.utc(now))
-                    .update();
+            SiteStudyJson answer = StudyAnswers.json(ids.next(), request, study, now);
+            studies.add(answer, now);
             return ResponseEntity.created(URI.create("/v1/site-studies/" + answer.getStudyId()))
                     .body(answer);
         }));
@@ -214,53 +203,7 @@ class SitesController implements SitesApi {
     @Override
     public ResponseEntity<SiteStudyJson> getSiteStudy(UUID studyId) {
         currentCaller.get().require(Role.OPERATOR);
-        return ResponseEntity.ok(jdbc.sql("SELECT answer FROM site_study WHERE study_id = :id")
-                .param("id", studyId)
-                .query(Row.to(row -> StoredJson.read(json, row.text("answer"), SiteStudyJson.class)))
-                .optional()
-                .orElseThrow(Refusals::notFound));
-    }
-
-    private SiteStudyJson json(Category category, Study study, int spaceCount, Instant now) {
-        return new SiteStudyJson()
-                .studyId(ids.next())
-                .category(category.code())
-                .minutes(study.minutes())
-                .pace(PaceJson.fromValue(wireValue(study.layers().pace())))
-                .people(study.people())
-                .reachedBefore(study.reachedBefore())
-                .sites(IntStream.range(0, study.chosen().size())
-                        .mapToObj(i -> site(i + 1, study.chosen().get(i)))
-                        .toList())
-                .curve(IntStream.range(0, study.curve().size())
-                        .mapToObj(i -> new CurvePointJson(i, study.curve().get(i)))
-                        .toList())
-                .sitesFor95Percent(study.sitesForNearlyAll().orElse(null))
-                .withinPercentOfBest(Math.ceil(1000 * study.belowBest()) / 10)
-                .spaces(spaceCount)
-                .isEstimated(study.layers().walkModel().isEstimate())
-                .aim(study.walks() == null ? SiteAimJson.REACH : SiteAimJson.WALK)
-                .walkBefore(study.walks() == null ? null : minutes(study.walks().before()))
-                .walkAfter(study.walks() == null ? null : minutes(study.walks().after()))
-                .without(study.without().stream()
-                        .map(home -> new PeopleWithoutJson(
-                                Places.point(home.cell().centre()), Math.toIntExact(home.people())))
-                        .toList())
-                .asOf(time(now));
-    }
-
-    private static double minutes(double exactMinutes) {
-        return Math.round(10 * exactMinutes) / 10.0;
-    }
-
-    private static ChosenSiteJson site(int rank, Chosen chosen) {
-        return new ChosenSiteJson()
-                .rank(rank)
-                .spaceId(chosen.space().id())
-                .name(chosen.space().name())
-                .point(Places.point(chosen.space().point()))
-                .people((int) chosen.people())
-                .cases((int) chosen.cases());
+        return ResponseEntity.ok(studies.find(studyId).orElseThrow(Refusals::notFound));
     }
 
     private static SpaceJson json(Space space) {

@@ -5,10 +5,12 @@ import io.yike.city.demand.Cell;
 import io.yike.city.demand.Cell.Square;
 import io.yike.city.demand.Demands;
 import io.yike.city.demand.Remedy;
+import io.yike.city.homes.Gaps;
+import io.yike.city.homes.MapName;
+import io.yike.city.homes.MapPlaces;
 import io.yike.city.reach.Catchments;
 import io.yike.city.reach.Walk;
 import io.yike.city.reach.Walk.Verdict;
-import io.yike.city.rules.Rules;
 import io.yike.city.rules.Rules.Category;
 import io.yike.city.sites.Spaces.Space;
 import io.yike.city.siting.Catchment;
@@ -18,10 +20,14 @@ import io.yike.city.siting.SitePlan;
 import io.yike.city.siting.Siting;
 import io.yike.city.siting.WalkPlan;
 import io.yike.city.siting.Weights;
+import io.yike.city.walking.CityHomes;
 import io.yike.city.walking.CityMap;
 import io.yike.city.walking.CityMap.Layers;
 import io.yike.city.walking.CityMap.Pace;
+import io.yike.city.walking.HomeMap;
+import io.yike.city.walking.HomeWalks;
 import io.yike.city.walking.Population.PopulatedCell;
+import io.yike.contracts.city.model.NamedGapJson;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -34,7 +40,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/// Chooses the idle spaces in which new outlets would serve the most unserved people. Existing outlets stay.
+/// Chooses the idle spaces or points on streets at which new outlets would serve the most unserved people. Existing outlets stay.
 @Service
 class StudySites {
 
@@ -49,12 +55,27 @@ class StudySites {
     /// The maximum number of cells that a study lists as still unserved.
     private static final int MAX_UNSERVED_CELLS = 20;
 
+    /// In a study for one gap, its people weigh this many times as much as others, who decide between equal sites.
+    private static final int GAP_WEIGHT = 100;
+
     private final CityMap cityMap;
+    private final HomeMap homeMap;
+    private final CityHomes cityHomes;
     private final Demands demands;
 
-    StudySites(CityMap cityMap, Demands demands) {
+    StudySites(CityMap cityMap, HomeMap homeMap, CityHomes cityHomes, Demands demands) {
         this.cityMap = cityMap;
+        this.homeMap = homeMap;
+        this.cityHomes = cityHomes;
         this.demands = demands;
+    }
+
+    /// The places among which a study chooses.
+    enum Candidates {
+        SPACES,
+        STREETS,
+        /// Points on streets only if there is no space, or none that reaches the gap.
+        SPACES_OR_STREETS
     }
 
     /// The parameters of a site study.
@@ -63,6 +84,9 @@ class StudySites {
     /// @param planned the locations of projects that count as already opened
     /// @param ordersShare null for the rulebook's value
     /// @param isForShortWalks true to minimise the total walk; false to maximise the people within `minutes`
+    /// @param isByHome true to measure the walk from each home; false to measure one for each cell
+    /// @param gap the centre of the gap that the sites must reach; null for the whole city
+    /// @param district null for the whole city
     record StudyRequest(
             Category category,
             int count,
@@ -71,13 +95,26 @@ class StudySites {
             List<Space> spaces,
             List<Coordinate> planned,
             @Nullable Double ordersShare,
-            boolean isForShortWalks) {}
+            boolean isForShortWalks,
+            boolean isByHome,
+            Candidates candidates,
+            @Nullable Coordinate gap,
+            @Nullable String district) {}
 
-    /// A space that the study chose.
+    /// A place at which an outlet could open.
+    ///
+    /// @param space null for a point on a street
+    /// @param street the street of such a point, if the map names one
+    /// @param unserved the homes in its reach that have no outlet yet
+    record Candidate(Coordinate point, @Nullable Space space, @Nullable MapName street, Catchment unserved) {}
+
+    /// A candidate that the study chose.
     ///
     /// @param people the number of people who gain an outlet or a shorter walk
     /// @param cases the cases of unmet demand that it would cover
-    record Chosen(Space space, long people, long cases) {}
+    /// @param walkBefore these people's average walk today, in minutes; null if some of them have no outlet
+    /// @param walkAfter their average walk to the site; null if there are no such people
+    record Chosen(Candidate candidate, long people, long cases, @Nullable Double walkBefore, @Nullable Double walkAfter) {}
 
     /// The result of a site study.
     ///
@@ -87,6 +124,7 @@ class StudySites {
     /// @param belowBest no other choice is better by more than this share
     /// @param walks null unless the study minimises the total walk
     /// @param without the most populous cells that stay unserved, largest first
+    /// @param remainingGap the largest gap that stays; null unless the study is by home
     record Study(
             Layers layers,
             int minutes,
@@ -97,83 +135,221 @@ class StudySites {
             Optional<Integer> sitesForNearlyAll,
             double belowBest,
             @Nullable AverageWalks walks,
-            List<PopulatedCell> without) {}
+            List<Map.Entry<Cell, Long>> without,
+            boolean isOnStreets,
+            @Nullable NamedGapJson remainingGap) {}
 
     /// The average walk to the nearest outlet before and after the openings, in minutes.
     record AverageWalks(double before, double after) {}
 
     /// The candidates that the solver chose.
     ///
-    /// @param nearer for each site, the number of people whose walk it shortens; empty if the study maximises
+    /// @param nearer for each site, the homes whose walk it shortens; empty if the study maximises
     ///     coverage
     private record Choice(
-            List<Site> sites, double belowBest, @Nullable AverageWalks walks, List<Long> nearer) {}
+            List<Site> sites, double belowBest, @Nullable AverageWalks walks, List<Catchment> nearer) {}
 
-    Study study(StudyRequest request) {
-        Layers layers = cityMap.layers(request.pace(), request.minutes());
-        Rules rules = layers.rulebook().rules();
-        int layer = layers.layer(request.category());
-        int minutes = layers.minutes().get(layer);
-        int metres = request.pace().metresIn(minutes, rules);
-        List<PopulatedCell> homes = layers.homes();
-        Catchments catchments = Catchments.of(
-                layers.walkModel(), homes.stream().map(PopulatedCell::centroid).toList());
-        BitSet served = new BitSet();
-        IntStream.range(0, homes.size())
-                .filter(home -> layers.walk(home, layer).verdict() == Verdict.SERVED)
-                .forEach(served::set);
-        request.planned()
-                .forEach(place ->
-                        IntStream.of(catchments.around(place, metres).points()).forEach(served::set));
-        long[] people = layers.countedPeople(layer);
-        long[] cases = cases(request.category(), homes);
-        long[] unserved = without(people, served);
-        double share = request.ordersShare() == null ? rules.ordersShare() : request.ordersShare();
-        List<Catchment> candidates = request.spaces().stream()
-                .map(space -> catchments.around(space.point(), metres))
-                .toList();
-        Choice choice = request.isForShortWalks()
-                ? shortestWalks(request, layers, catchments)
-                : mostReached(candidates, Weights.of(unserved, without(cases, served), share), request.count());
-        long before = sum(people) - sum(unserved);
-        List<Chosen> chosen = new ArrayList<>();
-        List<Long> curve = new ArrayList<>(List.of(before));
-        BitSet reached = (BitSet) served.clone();
-        long total = before;
-        for (Site site : choice.sites()) {
-            long addedPeople = 0;
-            long coveredCases = 0;
-            for (int home : candidates.get(site.candidate()).points()) {
-                if (!reached.get(home)) {
-                    reached.set(home);
-                    addedPeople += people[home];
-                    coveredCases += cases[home];
+    /// Runs a study; empty if the city has no candidates of the requested kind.
+    Optional<Study> study(StudyRequest request) {
+        boolean mayUseSpaces =
+                request.candidates() != Candidates.STREETS && !request.spaces().isEmpty();
+        boolean mayUseStreets = request.candidates() != Candidates.SPACES
+                && cityHomes.get().places().hasSites();
+        if (!mayUseSpaces && !mayUseStreets) {
+            return Optional.empty();
+        }
+        HomeWalks byHome = request.isByHome() ? homeMap.walks(request.pace(), request.minutes()) : null;
+        Layers layers = byHome == null ? cityMap.layers(request.pace(), request.minutes()) : byHome.layers();
+        StudyRun run = new StudyRun(request, layers, cases(request.category(), layers.homes()));
+        List<Candidate> spaces = mayUseSpaces ? run.spaces() : List.of();
+        boolean isOnStreets = spaces.isEmpty() && mayUseStreets;
+        return Optional.of(run.choose(isOnStreets ? run.streets(cityHomes.get().places()) : spaces, isOnStreets, byHome));
+    }
+
+    /// The homes and their people in one running study.
+    private static final class StudyRun {
+
+        private final StudyRequest request;
+        private final Layers layers;
+        private final int layer;
+        private final int metres;
+        private final List<Coordinate> places;
+        private final Catchments catchments;
+        private final BitSet served = new BitSet();
+        private final BitSet inGap = new BitSet();
+        private final long[] people;
+        private final long[] cases;
+
+        StudyRun(StudyRequest request, Layers layers, long[] cases) {
+            this.request = request;
+            this.layers = layers;
+            this.layer = layers.layer(request.category());
+            this.metres = layers.map().limit(layer);
+            this.places = layers.homes().stream().map(PopulatedCell::centroid).toList();
+            this.catchments = Catchments.of(layers.walkModel(), places);
+            this.people = layers.countedPeople(layer);
+            this.cases = cases;
+            for (int home = 0; home < people.length; home++) {
+                served.set(home, layers.walk(home, layer).verdict() == Verdict.SERVED);
+                if (!layers.homes().get(home).isIn(request.district())) {
+                    people[home] = 0;
+                    cases[home] = 0;
                 }
             }
-            total += addedPeople;
-            long benefitingPeople =
-                    choice.nearer().isEmpty() ? addedPeople : choice.nearer().get(chosen.size());
-            chosen.add(new Chosen(request.spaces().get(site.candidate()), benefitingPeople, coveredCases));
-            curve.add(total);
+            request.planned()
+                    .forEach(place -> IntStream.of(
+                                    catchments.around(place, metres).points())
+                            .forEach(served::set));
+            Coordinate gap = request.gap();
+            if (gap != null) {
+                Gaps.find(places, layers.outOfReach(layer, request.district())).stream()
+                        .min(Comparator.comparingDouble(one -> one.centre().metresTo(gap)))
+                        .filter(nearest -> nearest.centre().metresTo(gap) <= Gaps.RADIUS_METRES)
+                        .ifPresent(nearest -> nearest.homes().forEach(inGap::set));
+            }
         }
-        return new Study(
-                layers,
-                minutes,
-                sum(people),
-                before,
-                chosen,
-                curve,
-                sitesForNearlyAll(candidates, unserved, sum(people)),
-                choice.belowBest(),
-                choice.walks(),
-                IntStream.range(0, homes.size())
-                        .filter(home ->
-                                !reached.get(home) && layers.walk(home, layer).verdict() == Verdict.FAR)
-                        .mapToObj(homes::get)
-                        .filter(home -> home.people() > 0)
-                        .sorted(Comparator.comparingLong(PopulatedCell::people).reversed())
-                        .limit(MAX_UNSERVED_CELLS)
-                        .toList());
+
+        List<Candidate> spaces() {
+            return request.spaces().stream()
+                    .map(space -> new Candidate(space.point(), space, null, unservedAround(space.point())))
+                    .filter(candidate -> helpsTheGap(candidate.unserved()))
+                    .toList();
+        }
+
+        List<Candidate> streets(MapPlaces map) {
+            long[] wanted = request.isForShortWalks() ? people.clone() : without(people, served);
+            for (int home = 0; request.gap() != null && home < wanted.length; home++) {
+                wanted[home] = inGap.get(home) ? wanted[home] : 0;
+            }
+            return map.sitesFor(places, wanted, metres).stream()
+                    .map(point ->
+                            new Candidate(point, null, map.nearestStreet(point).orElse(null), unservedAround(point)))
+                    .filter(candidate -> helpsTheGap(candidate.unserved()))
+                    .toList();
+        }
+
+        private Catchment unservedAround(Coordinate site) {
+            return catchments.around(site, metres).only((home, _) -> !served.get(home));
+        }
+
+        private boolean helpsTheGap(Catchment homes) {
+            return request.gap() == null || IntStream.of(homes.points()).anyMatch(inGap::get);
+        }
+
+        private long[] gapFirst(long[] weights) {
+            long[] raised = weights.clone();
+            inGap.stream().forEach(home -> raised[home] *= GAP_WEIGHT);
+            return raised;
+        }
+
+        Study choose(List<Candidate> candidates, boolean isOnStreets, @Nullable HomeWalks byHome) {
+            List<Catchment> reaches =
+                    candidates.stream().map(Candidate::unserved).toList();
+            long[] unserved = without(people, served);
+            double share = request.ordersShare() == null
+                    ? layers.rulebook().rules().ordersShare()
+                    : request.ordersShare();
+            Choice choice = request.isForShortWalks()
+                    ? shortestWalks(candidates)
+                    : mostReached(
+                            reaches, gapFirst(Weights.of(unserved, without(cases, served), share)), request.count());
+
+            List<Chosen> chosen = new ArrayList<>();
+            List<Long> curve = new ArrayList<>(List.of(sum(people) - sum(unserved)));
+            BitSet reached = (BitSet) served.clone();
+            for (Site site : choice.sites()) {
+                Catchment added = reaches.get(site.candidate()).only((home, _) -> !reached.get(home));
+                if (!request.isForShortWalks() && !helpsTheGap(added)) {
+                    continue;
+                }
+                IntStream.of(added.points()).forEach(reached::set);
+                Catchment helped =
+                        choice.nearer().isEmpty() ? added : choice.nearer().get(chosen.size());
+                chosen.add(chosen(candidates.get(site.candidate()), helped, sum(cases, added)));
+                curve.add(curve.getLast() + sum(people, added));
+            }
+            long[] left = without(people, reached);
+            return new Study(
+                    layers,
+                    layers.minutes().get(layer),
+                    sum(people),
+                    curve.getFirst(),
+                    chosen,
+                    curve,
+                    sitesForNearlyAll(reaches, unserved, sum(people)),
+                    choice.belowBest(),
+                    choice.walks(),
+                    largestCells(left),
+                    isOnStreets,
+                    byHome == null
+                            ? null
+                            : byHome.gaps(request.category(), left).stream()
+                                    .findFirst()
+                                    .orElse(null));
+        }
+
+        private Chosen chosen(Candidate candidate, Catchment helped, long coveredCases) {
+            double before = 0;
+            double after = 0;
+            boolean haveOutlets = true;
+            for (int i = 0; i < helped.points().length; i++) {
+                int home = helped.points()[i];
+                int today = layers.map().metres(home, layer);
+                haveOutlets &= today >= 0 || people[home] == 0;
+                before += (double) today * people[home];
+                after += (double) helped.metres()[i] * people[home];
+            }
+            long count = sum(people, helped);
+            double perMinute = count * metresPerMinute();
+            return new Chosen(
+                    candidate,
+                    count,
+                    coveredCases,
+                    count == 0 || !haveOutlets ? null : before / perMinute,
+                    count == 0 ? null : after / perMinute);
+        }
+
+        private double metresPerMinute() {
+            return request.pace().metresIn(1, layers.rulebook().rules());
+        }
+
+        private List<Map.Entry<Cell, Long>> largestCells(long[] left) {
+            Map<Cell, Long> cells = new TreeMap<>();
+            IntStream.range(0, left.length)
+                    .filter(home -> left[home] > 0)
+                    .forEach(home -> cells.merge(layers.homes().get(home).cell(), left[home], Long::sum));
+            return cells.entrySet().stream()
+                    .sorted(Map.Entry.<Cell, Long>comparingByValue().reversed())
+                    .limit(MAX_UNSERVED_CELLS)
+                    .toList();
+        }
+
+        /// Chooses the sites that minimise the total walk. People who already have an outlet count too, because a new
+        /// one may be nearer.
+        private Choice shortestWalks(List<Candidate> sites) {
+            int farthest = request.pace()
+                    .metresIn(LONGEST_WALK_MINUTES, layers.rulebook().rules());
+            int[] currentWalks = new int[people.length];
+            for (int home = 0; home < currentWalks.length; home++) {
+                Walk walk = layers.walk(home, layer);
+                currentWalks[home] = walk.metres() < 0 ? farthest : Math.min(walk.metres(), farthest);
+            }
+            request.planned().forEach(place -> shorten(catchments.around(place, farthest), currentWalks));
+            List<Catchment> candidates = sites.stream()
+                    .map(site ->
+                            catchments.around(site.point(), farthest).only((home, walk) -> walk < currentWalks[home]))
+                    .toList();
+            double before = mean(currentWalks, people);
+            WalkPlan plan = ShortestWalks.solve(candidates, gapFirst(people), request.count(), currentWalks);
+            List<Catchment> nearer = plan.sites().stream()
+                    .map(site -> shorten(candidates.get(site.candidate()), currentWalks))
+                    .toList();
+            return new Choice(
+                    plan.sites(),
+                    plan.atMostAboveBest(),
+                    new AverageWalks(before / metresPerMinute(), mean(currentWalks, people) / metresPerMinute()),
+                    nearer);
+        }
     }
 
     private static Choice mostReached(List<Catchment> candidates, long[] weights, int count) {
@@ -181,45 +357,11 @@ class StudySites {
         return new Choice(plan.sites(), plan.atMostBelowBest(), null, List.of());
     }
 
-    /// Chooses the sites that minimise the total walk. People who already have an outlet count too, because a new
-    /// one may be nearer.
-    private static Choice shortestWalks(StudyRequest request, Layers layers, Catchments catchments) {
-        int layer = layers.layer(request.category());
-        int farthest =
-                request.pace().metresIn(LONGEST_WALK_MINUTES, layers.rulebook().rules());
-        List<PopulatedCell> homes = layers.homes();
-        int[] currentWalks = new int[homes.size()];
-        long[] people = layers.countedPeople(layer);
-        for (int home = 0; home < currentWalks.length; home++) {
-            Walk walk = layers.walk(home, layer);
-            currentWalks[home] = walk.metres() < 0 ? farthest : Math.min(walk.metres(), farthest);
-        }
-        request.planned().forEach(place -> shorten(catchments.around(place, farthest), currentWalks, people));
-        List<Catchment> candidates = request.spaces().stream()
-                .map(space -> catchments.around(space.point(), farthest))
-                .toList();
-        double before = mean(currentWalks, people);
-        WalkPlan plan = ShortestWalks.solve(candidates, people, request.count(), currentWalks);
-        List<Long> nearer = plan.sites().stream()
-                .map(site -> shorten(candidates.get(site.candidate()), currentWalks, people))
-                .toList();
-        double perMinute = request.pace().metresIn(1, layers.rulebook().rules());
-        return new Choice(
-                plan.sites(),
-                plan.atMostAboveBest(),
-                new AverageWalks(before / perMinute, mean(currentWalks, people) / perMinute),
-                nearer);
-    }
-
-    /// Updates the walks for one new outlet, and returns the number of people whose walk it shortens.
-    private static long shorten(Catchment outlet, int[] walks, long[] people) {
-        long nearer = 0;
-        for (int i = 0; i < outlet.points().length; i++) {
-            int home = outlet.points()[i];
-            if (outlet.metres()[i] < walks[home]) {
-                walks[home] = outlet.metres()[i];
-                nearer += people[home];
-            }
+    /// Updates the walks for one new outlet, and returns the homes whose walk it shortens.
+    private static Catchment shorten(Catchment outlet, int[] walks) {
+        Catchment nearer = outlet.only((home, walk) -> walk < walks[home]);
+        for (int i = 0; i < nearer.points().length; i++) {
+            walks[nearer.points()[i]] = nearer.metres()[i];
         }
         return nearer;
     }
@@ -242,6 +384,10 @@ class StudySites {
         return IntStream.range(0, all.length).mapToLong(i -> all[i]).sum();
     }
 
+    private static long sum(long[] all, Catchment homes) {
+        return IntStream.of(homes.points()).mapToLong(home -> all[home]).sum();
+    }
+
     /// Returns the fewest sites that bring the coverage to 95 %; empty if all candidates together do not.
     static Optional<Integer> sitesForNearlyAll(List<Catchment> candidates, long[] unserved, long people) {
         long required = (long) Math.ceil(TARGET_COVERAGE * people) - (people - sum(unserved));
@@ -259,28 +405,30 @@ class StudySites {
                         .size());
     }
 
-    /// Returns each cell's anonymised cases of a missing outlet. Cases that are reported only for a square are spread
-    /// over its populated cells.
+    /// Returns each home's anonymised cases of a missing outlet. The cases of a cell or square are spread over its homes.
     private long[] cases(Category category, List<PopulatedCell> homes) {
         AnonymisedDemand demand = demands.anonymised(DEMAND_DAYS).get(category.code());
         long[] cases = new long[homes.size()];
         if (demand == null) {
             return cases;
         }
-        Map<Square, List<Integer>> homesOf = new TreeMap<>();
+        Map<Cell, List<Integer>> inCell = new TreeMap<>();
+        Map<Square, List<Integer>> inSquare = new TreeMap<>();
         for (int home = 0; home < homes.size(); home++) {
             Cell cell = homes.get(home).cell();
-            cases[home] = demand.cells().getOrDefault(cell, Map.of()).getOrDefault(Remedy.OPEN_OUTLET, 0);
-            homesOf.computeIfAbsent(cell.square(), _ -> new ArrayList<>()).add(home);
+            inCell.computeIfAbsent(cell, _ -> new ArrayList<>()).add(home);
+            inSquare.computeIfAbsent(cell.square(), _ -> new ArrayList<>()).add(home);
         }
-        demand.squares().forEach((square, remedies) -> {
-            int rest = remedies.getOrDefault(Remedy.OPEN_OUTLET, 0);
-            List<Integer> cellsInSquare = homesOf.getOrDefault(square, List.of());
-            for (int i = 0; i < cellsInSquare.size(); i++) {
-                cases[cellsInSquare.get(i)] +=
-                        (long) rest * (i + 1) / cellsInSquare.size() - (long) rest * i / cellsInSquare.size();
-            }
-        });
+        demand.cells().forEach((cell, remedies) -> spread(remedies, inCell.getOrDefault(cell, List.of()), cases));
+        demand.squares()
+                .forEach((square, remedies) -> spread(remedies, inSquare.getOrDefault(square, List.of()), cases));
         return cases;
+    }
+
+    private static void spread(Map<Remedy, Integer> remedies, List<Integer> homes, long[] cases) {
+        long count = remedies.getOrDefault(Remedy.OPEN_OUTLET, 0);
+        for (int i = 0; i < homes.size(); i++) {
+            cases[homes.get(i)] += count * (i + 1) / homes.size() - count * i / homes.size();
+        }
     }
 }

@@ -123,6 +123,22 @@ public class CityMap {
             return homes.stream().mapToLong(PopulatedCell::people).sum();
         }
 
+        public boolean isPopulationEstimated() {
+            return !homes.isEmpty() && homes.getFirst().isEstimated();
+        }
+
+        /// Returns the people of each cell who reach no outlet of a category.
+        ///
+        /// @param district null for the whole city
+        public long[] outOfReach(int layer, @Nullable String district) {
+            return IntStream.range(0, homes.size())
+                    .mapToLong(home -> walk(home, layer).verdict() == Walk.Verdict.FAR
+                                    && homes.get(home).isIn(district)
+                            ? homes.get(home).people()
+                            : 0)
+                    .toArray();
+        }
+
         /// Returns each cell's population for a category's coverage figure; 0 for cells whose coverage is
         /// unknown.
         public long[] countedPeople(int layer) {

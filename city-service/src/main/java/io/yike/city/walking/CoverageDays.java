@@ -56,10 +56,10 @@ class CoverageDays {
     /// The coverage of a district on one day.
     ///
     /// @param unknown the number of people whose coverage is unknown
-    record Count(LocalDate day, String district, long people, long reached, long unknown) {
+    record Count(LocalDate day, String district, long people, long reached, long unknown, boolean isEstimated) {
 
         Count plus(Count other) {
-            return new Count(day, "", people + other.people, reached + other.reached, unknown + other.unknown);
+            return new Count(day, "", people + other.people, reached + other.reached, unknown + other.unknown, isEstimated);
         }
 
         double reachedPercent() {
@@ -84,7 +84,8 @@ class CoverageDays {
                             .addValue("category", category.code())
                             .addValue("people", count.people())
                             .addValue("reached", count.reached())
-                            .addValue("unknown", count.unknown())));
+                            .addValue("unknown", count.unknown())
+.addValue("isEstimated", count.isEstimated())));
         }
         transactions.executeWithoutResult(_ -> replace(today, rows));
         recordedCacheKey = layers.cacheKey();
@@ -96,10 +97,11 @@ class CoverageDays {
                 .param("today", today)
                 .update();
         batches.batchUpdate("""
-                INSERT INTO coverage_day (day, district, category, people, reached, unknown)
-                VALUES (:day, :district, :category, :people, :reached, :unknown)
+                INSERT INTO coverage_day (day, district, category, people, reached, unknown, is_estimated)
+                VALUES (:day, :district, :category, :people, :reached, :unknown, :isEstimated)
                 ON CONFLICT (category, day, district)
-                DO UPDATE SET people = excluded.people, reached = excluded.reached, unknown = excluded.unknown""", rows.toArray(MapSqlParameterSource[]::new));
+                DO UPDATE SET people = excluded.people, reached = excluded.reached, unknown = excluded.unknown,
+                              is_estimated = excluded.is_estimated""", rows.toArray(MapSqlParameterSource[]::new));
     }
 
     private static Map<String, Count> count(Layers layers, int layer, LocalDate day) {
@@ -112,10 +114,11 @@ class CoverageDays {
                     home.district(),
                     home.people(),
                     verdict == Verdict.SERVED ? home.people() : 0,
-                    verdict == Verdict.UNKNOWN ? home.people() : 0);
+                    verdict == Verdict.UNKNOWN ? home.people() : 0,
+home.isEstimated());
             counts.merge(home.district(), cellCount, (one, other) -> {
                 Count sum = one.plus(other);
-                return new Count(day, home.district(), sum.people(), sum.reached(), sum.unknown());
+                return new Count(day, home.district(), sum.people(), sum.reached(), sum.unknown(), sum.isEstimated());
             });
         }
         return counts;
@@ -132,7 +135,8 @@ class CoverageDays {
                         row.text("district"),
                         row.number("people"),
                         row.number("reached"),
-                        row.number("unknown"))))
+                        row.number("unknown"),
+row.flag("is_estimated"))))
                 .list();
     }
 }

@@ -148,7 +148,8 @@ class ImportPopulation {
                     entry.getKey(),
                     new Coordinate(cell.latitude / cell.weight, cell.longitude / cell.weight),
                     people,
-                    cell.district()));
+                    cell.district(),
+                    false));
         }
         return homes;
     }

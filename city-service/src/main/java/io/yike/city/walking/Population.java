@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -32,19 +33,26 @@ public class Population {
     ///
     /// @param centroid the population-weighted centre of its homes
     /// @param district the district of most of its people; empty if unknown
-    public record PopulatedCell(Cell cell, Coordinate centroid, long people, String district) {}
+    /// @param isEstimated whether its people are estimated from the city's total and the map
+    public record PopulatedCell(Cell cell, Coordinate centroid, long people, String district, boolean isEstimated) {
+
+        /// Whether the cell is in a district; null stands for the whole city.
+        public boolean isIn(@Nullable String name) {
+            return name == null || name.equals(district);
+        }
+    }
 
     /// The summary of a population import.
     public record Census(long people, int places, Instant importedAt) {}
 
     /// Replaces the whole population.
-    void replace(UUID importId, List<PopulatedCell> homes, int places, Instant now) {
+    public void replace(UUID importId, List<PopulatedCell> homes, int places, Instant now) {
         StatementTimeout.lift(jdbc);
         jdbc.sql("DELETE FROM people_cell").update();
         batches.batchUpdate(
                 """
-                INSERT INTO people_cell (cell_row, cell_column, latitude, longitude, people, district)
-                VALUES (:row, :column, :latitude, :longitude, :people, :district)""",
+                INSERT INTO people_cell (cell_row, cell_column, latitude, longitude, people, district, is_estimated)
+                VALUES (:row, :column, :latitude, :longitude, :people, :district, :isEstimated)""",
                 homes.stream()
                         .map(home -> new MapSqlParameterSource()
                                 .addValue("row", home.cell().row())
@@ -52,7 +60,8 @@ public class Population {
                                 .addValue("latitude", home.centroid().latitude())
                                 .addValue("longitude", home.centroid().longitude())
                                 .addValue("people", home.people())
-                                .addValue("district", home.district()))
+                                .addValue("district", home.district())
+.addValue("isEstimated", home.isEstimated()))
                         .toArray(MapSqlParameterSource[]::new));
         jdbc.sql(
                         "INSERT INTO population_import (import_id, people, places, imported_at) VALUES (:id, :people, :places, :now)")
@@ -77,7 +86,8 @@ public class Population {
                         new Cell(row.integer("cell_row"), row.integer("cell_column")),
                         new Coordinate(row.real("latitude"), row.real("longitude")),
                         row.number("people"),
-                        row.text("district"))))
+                        row.text("district"),
+row.flag("is_estimated"))))
                 .list();
     }
 }

@@ -44,6 +44,7 @@ import io.yike.contracts.city.model.WalkListJson;
 import io.yike.contracts.city.model.WalkTimeJson;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.osm.Box;
 import io.yike.travel.Coordinate;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -180,6 +181,7 @@ class ReachController implements ReachApi {
                 .peopleAsOf(timeOrNull(
                         population.findCensus().map(Census::importedAt).orElse(null)))
                 .isEstimated(layers.walkModel().isEstimate())
+                .isPopulationEstimated(layers.isPopulationEstimated() ? true : null)
                 .categories(rules.categories().stream()
                         .map(category -> coverage(category, layers, unmet.getOrDefault(category.code(), NONE)))
                         .toList()));
@@ -245,7 +247,8 @@ class ReachController implements ReachApi {
         return new DistrictCoverageJson(
                 days.getLast().people(),
                 days.stream()
-                        .map(count -> new CoverageDayJson(count.day(), count.reachedPercent()))
+                        .map(count -> new CoverageDayJson(count.day(), count.reachedPercent())
+.isPopulationEstimated(count.isEstimated() ? true : null))
                         .toList());
     }
 
@@ -281,6 +284,7 @@ class ReachController implements ReachApi {
                 .pace(PaceJson.fromValue(wireValue(layers.pace())))
                 .days(days)
                 .isEstimated(layers.walkModel().isEstimate())
+                .isPopulationEstimated(layers.isPopulationEstimated() ? true : null)
                 .people(layers.people())
                 .reached(people(layers, layer, Verdict.SERVED))
                 .unknown(people(layers, layer, Verdict.UNKNOWN))
@@ -324,17 +328,7 @@ class ReachController implements ReachApi {
         if (bbox == null) {
             return _ -> true;
         }
-        double[] sides;
-        try {
-            sides = Arrays.stream(bbox.split(",", -1))
-                    .mapToDouble(Double::parseDouble)
-                    .toArray();
-        } catch (NumberFormatException noNumber) {
-            throw Refusals.malformed("bbox", "malformed", "west, south, east, north");
-        }
-        return place -> place.longitude() >= sides[0]
-                && place.latitude() >= sides[1]
-                && place.longitude() <= sides[2]
-                && place.latitude() <= sides[3];
+        Box box = Places.box(bbox);
+        return place -> box.contains(place.latitude(), place.longitude());
     }
 }

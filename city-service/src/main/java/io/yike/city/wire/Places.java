@@ -2,8 +2,10 @@ package io.yike.city.wire;
 
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.kit.wire.WireValues;
+import io.yike.osm.Box;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Converts coordinates to and from their API form.
@@ -23,6 +25,18 @@ public final class Places {
 
     public static @Nullable Coordinate coordinateOrNull(@Nullable GeoPointJson point) {
         return point == null ? null : coordinate(point);
+    }
+
+    /// Parses the query parameter `bbox`.
+    public static Box box(String bbox) {
+        try {
+            double[] sides = Arrays.stream(bbox.split(",", -1))
+                    .mapToDouble(Double::parseDouble)
+                    .toArray();
+            return new Box(sides[1], sides[0], sides[3], sides[2]);
+        } catch (NumberFormatException noNumber) {
+            throw Refusals.malformed("bbox", "malformed", "west, south, east, north");
+        }
     }
 
     public static Datum datum(String name) {

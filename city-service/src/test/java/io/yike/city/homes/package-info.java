@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.city.homes;
+
+import org.jspecify.annotations.NullMarked;
