@@ -4,6 +4,7 @@ import io.yike.benchmarks.addresses.AddressesBench;
 import io.yike.benchmarks.booking.AvailabilityBench;
 import io.yike.benchmarks.dispatch.CouriersBench;
 import io.yike.benchmarks.dispatch.MealDeliveryBench;
+import io.yike.benchmarks.gaps.GapsBench;
 import io.yike.benchmarks.orders.BacklogBench;
 import io.yike.benchmarks.orders.CloneBench;
 import io.yike.benchmarks.orders.DistrictBench;
@@ -45,6 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RoadsBench.class,
             RoutesBench.class,
             SitesBench.class,
+            GapsBench.class,
             AddressesBench.class,
             AvailabilityBench.class,
             IngestionBench.class,

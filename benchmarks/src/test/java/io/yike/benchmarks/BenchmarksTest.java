@@ -53,6 +53,7 @@ class BenchmarksTest {
                 "roads",
                 "routes",
                 "sites",
+                "gaps",
                 "addresses",
                 "availability",
                 "ingestion",
@@ -77,7 +78,7 @@ class BenchmarksTest {
         assertThat(errors.toString())
                 .startsWith(
                         "yike bench: unknown name 'rankin' (there are: ranking stores assortment mdrp couriers roads routes"
-                                + " sites addresses availability ingestion orders backlog district peak restart clone"
+                                + " sites gaps addresses availability ingestion orders backlog district peak restart clone"
                                 + " pauses import quiet-day help)");
     }
 
@@ -126,6 +127,7 @@ class BenchmarksTest {
                 "routes --instances . --sites 0",
                 "routes --instances . --fast",
                 "sites",
+                "gaps /nowhere/city.osm.pbf",
                 "addresses --addresses 0",
                 "addresses /nowhere/city.osm.pbf",
                 "sites --districts /nowhere/at/all",

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /// A larger city, made of copies of an extract's streets. Neighbouring copies are joined by twelve streets.
-final class TiledExtract implements Elements.Visitor {
+public final class TiledExtract implements Elements.Visitor {
 
     private static final int LINKS = 12;
 
@@ -27,20 +27,24 @@ final class TiledExtract implements Elements.Visitor {
 
     private record Street(Map<String, String> tags, List<Coordinate> points) {}
 
-    private TiledExtract() {}
+    private final boolean keepsPlaces;
+
+    private TiledExtract(boolean keepsPlaces) {
+        this.keepsPlaces = keepsPlaces;
+    }
 
     @Override
     public void node(long id, double latitude, double longitude, Map<String, String> tags) {
         Coordinate point = new Coordinate(latitude, longitude);
         nodes.put(id, point);
-        if (tags.containsKey("barrier")) {
+        if (keepsPlaces ? !tags.isEmpty() : tags.containsKey("barrier")) {
             barriers.put(point, tags);
         }
     }
 
     @Override
     public void way(long id, long[] references, Map<String, String> tags) {
-        if (tags.containsKey("highway")) {
+        if (keepsPlaces ? !tags.isEmpty() : tags.containsKey("highway")) {
             streets.add(new Street(
                     tags,
                     Arrays.stream(references)
@@ -51,7 +55,15 @@ final class TiledExtract implements Elements.Visitor {
     }
 
     static Path write(Path extract, int copies, Path file) throws IOException {
-        TiledExtract source = new TiledExtract();
+        return write(new TiledExtract(false), extract, copies, file);
+    }
+
+    /// Also copies all other tagged nodes and ways, such as shops and buildings.
+    public static Path writeWithPlaces(Path extract, int copies, Path file) throws IOException {
+        return write(new TiledExtract(true), extract, copies, file);
+    }
+
+    private static Path write(TiledExtract source, Path extract, int copies, Path file) throws IOException {
         Elements.read(extract, Set.of(Elements.Type.NODE, Elements.Type.WAY), source);
         ExtractSummary area = ExtractSummary.of(extract);
         double height = area.north() - area.south();

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.benchmarks.gaps;
+
+import org.jspecify.annotations.NullMarked;
