@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Sorts items into the squares of a grid, to group them or to find those near a point.
 final class Squares<T> {
@@ -30,7 +31,7 @@ final class Squares<T> {
         }
 
         @Override
-        public boolean equals(Object other) {
+        public boolean equals(@Nullable Object other) {
             return other instanceof Square square && square.row == row && square.column == column;
         }
     }
