@@ -4444,6 +4444,11 @@ components:
       additionalProperties: false
       properties:
         keptAtMost: {$ref: '#/components/schemas/Price', description: 'The maximum cancellation fee that the caller accepts. Default: no limit.'}
+        reason: {$ref: '#/components/schemas/BookingCancellationReason', description: 'Why staff cancel. The resident reads it. It is ignored for other callers, and for a booking that has started. Default: none.'}
+    BookingCancellationReason:
+      type: string
+      description: '`resident_asked`: the resident asked for it. `not_usable`: the room or item cannot be used. `needed_otherwise`: the time is needed for something else. `no_staff`: no staff are available. More may be added.'
+      enum: [resident_asked, not_usable, needed_otherwise, no_staff, other]
     CancellationTerms:
       type: object
       required: [refund, kept, deposit]
@@ -4471,6 +4476,7 @@ components:
         until: {type: string, format: date-time, description: 'For an extension: the booking''s new end, which applies once this payment is authorised.'}
         from: {type: string, format: date-time, description: 'For a move before the start: the booking''s new start, which applies once this payment is authorised.'}
         checkout: {type: boolean, description: 'True if it is paid by checkout. `authorised` then means paid, and whatever is not `taken` in the end is refunded; `listBookingCheckouts` shows those refunds. Default: false.'}
+        neverPaid: {type: boolean, description: 'True if the payment is `releasing` or `released` without having been authorised, so that nothing is known to go back. Default: false.'}
         payBy: {type: string, format: date-time, description: 'The deadline for paying by checkout. Present only while such a payment is `pending`.'}
         refunded: {$ref: '#/components/schemas/Price', description: The part of `taken` that staff have refunded since. Absent if there is none.}
     DepositSettlement:
@@ -4835,6 +4841,7 @@ components:
         decideBy: {type: string, format: date-time, description: Deadline for the keeper's decision. Present while the booking is requested.}
         presentTime: {$ref: '#/components/schemas/TimeWindow', description: The time that the booking keeps until the keeper approves a change of time. Present only while that approval is pending.}
         refused: {$ref: '#/components/schemas/Refusal', description: Why the booking was refused. Present only in state `refused`.}
+        cancellationReason: {$ref: '#/components/schemas/BookingCancellationReason', description: 'Why staff cancelled the booking, if they gave a reason.'}
         notMoved: {$ref: '#/components/schemas/Refusal', description: Why a change of time was refused. The booking keeps its previous time.}
         consent: {$ref: '#/components/schemas/Consent', description: The resident's consent to a booking made on their behalf.}
         bookedBy: {type: string, description: 'The caller who booked on behalf of the resident, if any.'}

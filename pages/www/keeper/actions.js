@@ -98,10 +98,6 @@ async function reread(booking) {
   await refreshBookings();
 }
 
-/** @param {Booking} booking */
-export const cancel = async booking =>
-  replaceBooking(await requestWithRetry('POST', `/v1/bookings/${booking.bookingId}/cancel`, {}));
-
 /**
  * Confirms a booking that is paid in cash at the counter.
  * @param {Booking} booking
@@ -147,3 +143,10 @@ export const heldDepositOf = booking =>
   booking.payments?.find(
     payment => payment.purpose === 'deposit' && payment.state === 'authorised' && payment.amount.amount > 0,
   )?.amount;
+
+/**
+ * Whether the held deposit is cash. No refund is recorded for that: the keeper hands it back at once.
+ * @param {Booking} booking
+ */
+export const isCashDeposit = ({ payments = [] }) =>
+  payments.some(({ purpose, method, state }) => purpose === 'deposit' && method === 'cash' && state === 'authorised');

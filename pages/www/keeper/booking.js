@@ -2,34 +2,33 @@
 import { requestJson } from '../shared/api.js';
 import { city } from '../shared/city.js';
 import { redraw, html, icon, nothing, modal, showToast } from '../shared/render.js';
+import { queueImport } from '../shared/lazy.js';
 import { photosOf } from '../shared/photo.js';
-import { formatTime, localDate, formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
+import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
 import { nextActionOf, residentLabel } from './day.js';
 import {
   approve,
-  cancel,
   confirmForCash,
   heldDepositOf,
+  isCashDeposit,
   isRunning,
   isSeriesRequest,
   runAction,
   refuse,
   settleDeposit,
 } from './actions.js';
-import { bookingOf, isToolBooking, goToDayList, bookingLabel } from './facility.js';
-import { shortDay, relativeTime } from './times.js';
+import { bookingOf, facilityState, isToolBooking, goToDayList, bookingLabel } from './facility.js';
+import { relativeTime, spanText } from './times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
 
 const REASONS = /** @type {const} */ (['unsuitable', 'needed_otherwise', 'not_for_this_resident', 'other']);
-const CONFIRM_MS = 4000;
 
 /** @type {typeof REASONS[number] | ''} the reason that the keeper chose for refusing */
 let refusalReason = '';
 let isRefusing = false;
 let note = '';
-let isConfirming = false;
 let error = '';
 
 function close() {
@@ -43,10 +42,6 @@ const fail = (/** @type {unknown} */ failure) => {
   error = errorMessage(failure);
   redraw();
 };
-
-/** @param {Booking} booking */
-const span = booking =>
-  `${shortDay(localDate(booking.start))} ${formatTime(booking.start)} – ${relativeTime(booking.end, localDate(booking.start))}`;
 
 /**
  * Returns the cash to give back: the part of a fee paid in cash that is no longer charged.
@@ -62,7 +57,7 @@ export const bookingDetails = booking =>
   html`<dl class="bill">
     <div>
       <dt>${texts.when}</dt>
-      <dd>${span(booking)}</dd>
+      <dd>${spanText(booking)}</dd>
     </div>
     <div>
       <dt>${texts.who}</dt>
@@ -285,34 +280,26 @@ export function approvalDialog(id) {
   );
 }
 
-/**
- * Cancelling cannot be undone, so it needs a second tap.
- * @param {Booking} booking
- */
-function cancelOnSecondTap(booking) {
-  if (!isConfirming) {
-    isConfirming = true;
-    setTimeout(() => {
-      isConfirming = false;
-      redraw();
-    }, CONFIRM_MS);
-    redraw();
-    return;
-  }
-  isConfirming = false;
+/** @type {{id: string, module: typeof import('./cancel.js')} | undefined} */
+let cancelling;
+
+/** @param {Booking} booking */
+const cancel = booking =>
   runAction(
     booking.bookingId,
     async () => {
-      await cancel(booking);
-      showToast(texts.isCancelled);
-      close();
+      const module = await queueImport(() => import('./cancel.js'));
+      await module.askToCancelBooking(booking, close);
+      cancelling = { id: booking.bookingId, module };
     },
     fail,
   );
-}
 
 /** @param {string} id */
 export function bookingSheet(id) {
+  const question = cancelling?.id === id ? cancelling.module.dialogView() : nothing;
+  // The week behind this dialog renders the question itself.
+  if (question !== nothing) return facilityState.week ? nothing : question;
   const booking = bookingOf(id);
   if (!booking) return nothing;
   const isBusy = isRunning(id);
@@ -374,7 +361,7 @@ export function bookingSheet(id) {
                     fail,
                   )}
               >
-                ${texts.giveBack(formatMoney(deposit))}</button
+                ${(isCashDeposit(booking) ? texts.gaveBack : texts.giveBack)(formatMoney(deposit))}</button
               ><a class="button" href="#/back/${id}">${texts.keepSome}</a>`
           : nothing
       }
@@ -382,13 +369,7 @@ export function bookingSheet(id) {
       <a class="button" href="#/fix/${id}">${texts.wentWrong}</a>
       ${
         ['held', 'confirmed'].includes(booking.state)
-          ? html`<button
-              class=${isConfirming ? 'hot' : ''}
-              ?disabled=${isBusy}
-              @click=${() => cancelOnSecondTap(booking)}
-            >
-              ${isConfirming ? texts.surelyCancel : texts.cancel}
-            </button>`
+          ? html`<button ?disabled=${isBusy} @click=${() => cancel(booking)}>${texts.cancel}</button>`
           : nothing
       }`,
     close,

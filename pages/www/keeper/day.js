@@ -4,7 +4,7 @@ import { redraw, html, icon, live, nothing, repeat } from '../shared/render.js';
 import { linePlaceholder, lazyView } from '../shared/lazy.js';
 import { scanButton } from '../shared/camera-scan.js';
 import { formatTime, localDate, formatDay, addDays, startOfDay, formatMoney, commonTexts } from '../shared/i18n.js';
-import { heldDepositOf, isRunning } from './actions.js';
+import { heldDepositOf, isCashDeposit, isRunning } from './actions.js';
 import { bookingsByUnit, facilityState, isToolBooking, today, selectDay, bookingLabel } from './facility.js';
 import { hasDamagedUnit, isReturnPending, toggleReturn } from './quick-return.js';
 import { shortDay, relativeTime } from './times.js';
@@ -84,12 +84,10 @@ export function nextActionOf(booking) {
 function returnLine(booking) {
   const id = booking.bookingId;
   const deposit = heldDepositOf(booking);
-  const isCash = booking.payments?.some(
-    ({ purpose, method, state }) => purpose === 'deposit' && method === 'cash' && state === 'authorised',
-  );
+  const isCash = isCashDeposit(booking);
   const describeRefund = isCash ? texts.handBackDeposit : texts.refunding;
   return isReturnPending(id) || isRunning(id)
-    ? html`<small class="return-line hot" role="alert"
+    ? html`<small class="return-line ${isCash ? 'hot' : ''}" role="alert"
         >${deposit ? describeRefund(formatMoney(deposit)) : texts.allIsWell}</small
       >`
     : html`<a class="return-line" href="#/damage/${id}">${texts.damageOrProblem}</a>`;
@@ -283,7 +281,9 @@ export function dayPage(day = today(), links = nothing) {
     isOpenVisit,
   );
   const end = startOfDay(addDays(day, 1));
-  const due = bookings.filter(each => ['held', 'confirmed', 'in_use'].includes(each.state) && nextAt(each) < end);
+  const open = bookings.filter(each => ['held', 'confirmed', 'in_use'].includes(each.state) && nextAt(each) < end);
+  const toEnd = open.filter(each => each.state === 'in_use');
+  const due = open.filter(each => each.state !== 'in_use');
   const out = bookings.filter(each => each.state === 'in_use' && nextAt(each) >= end);
   const withOpenDeposit = bookings.filter(hasOpenDeposit);
   const ended = bookings.filter(each => ENDED_STATES.includes(each.state) && !hasOpenDeposit(each));
@@ -309,6 +309,7 @@ export function dayPage(day = today(), links = nothing) {
           </section>`
         : nothing
     }
+    ${section(toEnd.every(isToolBooking) ? texts.comingBack : texts.states.in_use, 'back', toEnd)}
     ${section(
       isToday ? texts.comingUp : formatDay(day),
       'due',
@@ -325,12 +326,12 @@ export function dayPage(day = today(), links = nothing) {
         : nothing,
     )}
     ${
-      facilityState.bookings === null
+      facilityState.bookings === null || !(facilityState.hasAllLists || open.length)
         ? html`<div class="card">
             <p class="ghost"></p>
             <p class="ghost"></p>
           </div>`
-        : due.length || waiting.length || visits.length
+        : open.length || waiting.length || visits.length
           ? nothing
           : html`<div class="card empty">
               ${icon(query ? 'search' : 'check')}

@@ -30,8 +30,6 @@ export const facilityState = {
   hasOthers: false,
   /** The keeper's own name, which a resident sees when the keeper leaves for a visit. */
   keeperName: '',
-  /** The subject of the keeper's login, by which a booking's history names them. */
-  keeperSubject: '',
   /** @type {Facility | null} */
   profile: null,
   /** The profile's ETag, for edits. */
@@ -50,6 +48,8 @@ export const facilityState = {
   has: { medicine: true, cells: true },
   /** @type {Booking[] | null} the bookings of the shown day */
   bookings: null,
+  /** Whether the overdue and requested bookings have loaded too. */
+  hasAllLists: false,
   /** @type {Booking[]} */
   overdue: [],
   /** @type {Booking[]} bookings that wait for the keeper's approval */
@@ -160,6 +160,7 @@ export async function refreshBookings() {
       one.presentTime ||
       !requested.some(other => other.seriesId === one.seriesId && !other.presentTime && other.start < one.start),
   );
+  facilityState.hasAllLists = true;
   const hasLocks = [...facilityState.resources.values()].some(resource => resource.lockId);
   facilityState.unsent = hasLocks
     ? (await requestJson('GET', `/v1/facilities/${facilityState.id}/unsent-codes`)).items

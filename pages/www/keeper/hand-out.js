@@ -2,7 +2,7 @@
 import { ApiError, UnavailableError, requestJson } from '../shared/api.js';
 import { redraw, html, icon, nothing, modal, showToast } from '../shared/render.js';
 import { isStall } from '../shared/features.js';
-import { formatTime, localDate, formatCode, formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
+import { formatCode, formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
 import { residentLabel } from './day.js';
 import { confirmForCash, heldDepositOf, handOut, isRunning, runAction, openDoor } from './actions.js';
 import {
@@ -15,7 +15,7 @@ import {
   bookingLabel,
   resourceName,
 } from './facility.js';
-import { relativeTime } from './times.js';
+import { relativeTime, spanText } from './times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
@@ -240,8 +240,7 @@ export function handOutDialog(id) {
     html` <p class="row wrap">
         ${icon('user')}<span class="grow"
           >${residentLabel(booking)}<small class="line"
-            >${formatTime(booking.start)} –
-            ${relativeTime(booking.end, localDate(booking.start))}${
+            >${spanText(booking)}${
               booking.people > 1 ? `${commonTexts.comma}${texts.people(booking.people)}` : ''
             }</small
           ></span
@@ -269,7 +268,7 @@ export function handOutDialog(id) {
                   ${texts.openDoor}</button
                 ><button ?disabled=${isBusy} @click=${() => confirmHandOut(booking)}>${texts.letInByKey}</button>`
             : html`<button class="go big" ?disabled=${isBusy || hasNoUnit} @click=${() => confirmHandOut(booking)}>
-                ${isBusy ? commonTexts.sending : isShort(booking) && !hasNoUnit ? texts.handOutFewer : isTool ? texts.handOut : texts.letInByKey}
+                ${isBusy ? commonTexts.sending : isShort(booking) && !hasNoUnit ? (booking.charges?.fee.amount ? texts.handOutFewer : texts.handOutFewerFree) : isTool ? texts.handOut : texts.letInByKey}
               </button>`
       }`,
     close,

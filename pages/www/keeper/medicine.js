@@ -242,7 +242,7 @@ const lotRow = lot =>
       }</span
     >
     <b>${texts.left(lot.remaining)}</b>${
-      lot.recalled || !lot.remaining
+      lot.recalled
         ? nothing
         : html`<button
             class="plain"

@@ -62,10 +62,10 @@ function termsPart(booking, to) {
   const isBusy = isRunning(booking.bookingId);
   const fee = { ...terms.fee, amount: terms.fee.amount - terms.extra.amount };
   return html`${
-      fee.amount
+      fee.amount || terms.refund.amount
         ? html`<dl class="bill">
             ${
-              terms.refund.amount
+              terms.refund.amount && !booking.dueAtCounter
                 ? html`<div>
                     <dt>${texts.moveRefund}</dt>
                     <dd>${formatMoney(terms.refund)}</dd>

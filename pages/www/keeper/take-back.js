@@ -4,7 +4,15 @@ import { redraw, html, icon, nothing, showToast } from '../shared/render.js';
 import { cameraButton, uploadPhoto } from '../shared/photo.js';
 import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
 import { residentLabel } from './day.js';
-import { heldDepositOf, isRunning, runAction, reportDamage, settleDeposit, takeBack } from './actions.js';
+import {
+  heldDepositOf,
+  isCashDeposit,
+  isRunning,
+  runAction,
+  reportDamage,
+  settleDeposit,
+  takeBack,
+} from './actions.js';
 import { bookingOf, facilityState, isToolBooking, goToDayList, bookingLabel } from './facility.js';
 import { dropPendingReturn, unitsOut } from './quick-return.js';
 import { relativeTime } from './times.js';
@@ -71,7 +79,7 @@ async function finish(booking) {
     );
     form.isBack = true;
   }
-  const amountToKeep = keptAmount(deposit?.currency) ?? 0;
+  const amountToKeep = isLast ? (keptAmount(deposit?.currency) ?? 0) : 0;
   const lost = units.find(({ unitId }) => conditionOf(unitId) === 'lost');
   const text = [
     lost ? texts.conditions.lost : '',
@@ -84,7 +92,7 @@ async function finish(booking) {
   if (!form.damageId && (text || form.photoId || amountToKeep)) {
     const broken = lost ?? units.find(({ unitId }) => form.conditions.get(unitId) === 'damaged') ?? units[0];
     form.damageId = await reportDamage(booking, {
-      description: text || texts.seePhoto,
+      description: text || (form.photoId ? texts.seePhoto : texts.damageOrProblem),
       ...(broken && { unitId: broken.unitId }),
       ...(form.photoId && { photoIds: [form.photoId] }),
     });
@@ -148,6 +156,19 @@ const field = (label, name, placeholder = '') =>
   /></label>`;
 
 /**
+ * Says what becomes of the part of the deposit that is not kept.
+ * @param {Booking} booking
+ * @param {import('../types.js').Money} deposit
+ * @param {number} kept
+ */
+function refundText(booking, deposit, kept) {
+  if (kept >= deposit.amount) return '';
+  const rest = formatMoney({ ...deposit, amount: deposit.amount - kept });
+  if (isCashDeposit(booking)) return (kept ? texts.handBackRest : texts.handBackDeposit)(rest);
+  return kept ? texts.restBack(rest) : `${texts.allGoesBack} · ${rest}`;
+}
+
+/**
  * @param {string} id
  * @param {boolean} showsDamage whether the fields for damage are open from the start
  */
@@ -173,13 +194,16 @@ export function takeBackPage(id, showsDamage) {
     booking.state === 'completed' ||
     units.some(({ unitId }) => conditionOf(unitId) === 'damaged');
   const amountToKeep = keptAmount(deposit?.currency);
-  const error = !deposit
-    ? ''
-    : amountToKeep === undefined
-      ? commonTexts.inField(texts.deposit, commonTexts.notAnAmount(toMajor(deposit.amount, deposit.currency)))
-      : amountToKeep > deposit.amount
-        ? commonTexts.problems.keep_too_large
-        : '';
+  const conditions = units.map(({ unitId }) => conditionOf(unitId));
+  const isPartial = conditions.includes('later');
+  const error =
+    !deposit || isPartial
+      ? ''
+      : amountToKeep === undefined
+        ? commonTexts.inField(texts.deposit, commonTexts.notAnAmount(toMajor(deposit.amount, deposit.currency)))
+        : amountToKeep > deposit.amount
+          ? commonTexts.problems.keep_too_large
+          : '';
   return html`<main class="narrow">
     <section class="card">
       <h2>
@@ -190,9 +214,7 @@ export function takeBackPage(id, showsDamage) {
       ${
         hasProblem
           ? nothing
-          : html`<p>
-                ${texts.allIsWell}${deposit ? html`<small>${texts.allGoesBack} · ${formatMoney(deposit)}</small>` : nothing}
-              </p>
+          : html`<p>${texts.allIsWell}${deposit ? html`<small>${refundText(booking, deposit, 0)}</small>` : nothing}</p>
               <button
                 @click=${() => {
                   form.hasProblem = true;
@@ -209,6 +231,7 @@ export function takeBackPage(id, showsDamage) {
         ? html`<section class="card" aria-labelledby="wrong">
             <h2 id="wrong">${texts.somethingWrong}</h2>
             ${units.map(unit => unitCard(unit, units.length === 1))}
+            ${conditions.some(each => each === 'damaged' || each === 'lost') ? html`<p class="soft">${texts.notLentAgain}</p>` : nothing}
             ${isTool ? field(texts.whatIsMissing, 'missing', texts.missingExample) : nothing}
             ${field(texts.note, 'note')}
             <div class="row wrap">
@@ -219,10 +242,12 @@ export function takeBackPage(id, showsDamage) {
               })}${form.photo ? html`<span class="chip">${icon('check')}${texts.hasPhoto}</span>` : nothing}
             </div>
             ${
-              deposit
-                ? html`${field(texts.keepOfDeposit(formatMoney(deposit)), 'keeps', '0')}
-                    <p class="soft">${amountToKeep ? texts.restGoesBack : texts.allGoesBack}</p>`
-                : nothing
+              deposit && isPartial
+                ? html`<p class="soft">${texts.depositWaits}</p>`
+                : deposit
+                  ? html`${field(texts.keepOfDeposit(formatMoney(deposit)), 'keeps', '0')}
+                      <p class="soft">${refundText(booking, deposit, amountToKeep ?? 0)}</p>`
+                  : nothing
             }
           </section>`
         : nothing

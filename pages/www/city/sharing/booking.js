@@ -1,6 +1,7 @@
 /// One booking's record, on which an operator refunds, corrects and adjusts it.
 import { now, requestJson, requestWithRetry } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
+import { askToCancel } from '../../shared/desk/cancellation.js';
 import { changeTime, remediesCards, remedy, textsFor } from '../../shared/desk/remedies.js';
 import { texts as deskTexts } from '../../shared/desk/texts.js';
 import { formatMoney } from '../../shared/i18n.js';
@@ -49,10 +50,14 @@ function keepersSteps(desk) {
         }),
       ),
     isUpcoming && changeTime(desk),
-    isUpcoming &&
-      remedy(desk, deskTexts.cancel, deskTexts.cancelMeans, () =>
-        requestWithRetry('POST', `/v1/bookings/${id}/cancel`, {}),
-      ),
+    isUpcoming && {
+      label: deskTexts.cancel,
+      means: deskTexts.cancelMeans,
+      open: () =>
+        askToCancel(deskTexts.cancel, [id], request =>
+          requestWithRetry('POST', `/v1/bookings/${id}/cancel`, request).then(desk.changed),
+        ),
+    },
     state === 'completed' &&
       deposit !== undefined &&
       remedy(desk, deskTexts.releaseDeposit, deskTexts.releaseDepositMeans, () =>

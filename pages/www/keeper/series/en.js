@@ -5,7 +5,6 @@ export default {
   title: 'Series',
   cashForAll: sum => `Received ${sum} in cash for all dates`,
   cancel: 'Cancel all remaining dates',
-  cancelMeans: 'The resident pays nothing for them, and is notified.',
   until: 'Repeat every week until (optional)',
   skipped: count => `Unavailable dates skipped: ${count}`,
   override: 'Ignore the limits on length, notice and fair use',

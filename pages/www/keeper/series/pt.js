@@ -7,7 +7,6 @@ export default {
   title: 'Série',
   cashForAll: sum => `Recebi ${sum} em dinheiro por todas as datas`,
   cancel: 'Cancelar todas as datas restantes',
-  cancelMeans: 'O morador não as paga e é notificado.',
   until: 'Repetir todas as semanas até (opcional)',
   skipped: count => `Datas indisponíveis que ficaram de fora: ${count}`,
   override: 'Ignorar os limites de duração, antecedência e utilização',

@@ -1,6 +1,7 @@
 /// The dates of a series, which the keeper takes cash for or cancels together.
 import { requestJson, requestWithRetry } from '../../shared/api.js';
-import { dialogView, isRunning, openFormDialog, runAction } from '../../shared/forms.js';
+import { askToCancel } from '../../shared/desk/cancellation.js';
+import { dialogView, isRunning, runAction } from '../../shared/forms.js';
 import { commonTexts, errorMessage, formatMoney } from '../../shared/i18n.js';
 import { linePlaceholder } from '../../shared/lazy.js';
 import { polledByKey } from '../../shared/polling.js';
@@ -31,16 +32,13 @@ const takeCash = id =>
     commonTexts.saved,
   );
 
-/** @param {string} id */
-const askToCancel = id =>
-  openFormDialog({
-    title: texts.cancel,
-    text: () => html`<p>${texts.cancelMeans}</p>`,
-    button: texts.cancel,
-    isDestructive: true,
-    successText: keeperTexts.isCancelled,
-    run: () => requestWithRetry('POST', `/v1/booking-series/${id}/cancel`, {}).then(() => reload(id)),
-  });
+/** @type {(id: string, bookingIds: string[]) => unknown} */
+const cancel = (id, bookingIds) =>
+  runAction('series', () =>
+    askToCancel(texts.cancel, bookingIds, request =>
+      requestWithRetry('POST', `/v1/booking-series/${id}/cancel`, request).then(() => reload(id)),
+    ),
+  );
 
 /** @param {string} id */
 export function seriesPage(id) {
@@ -52,7 +50,9 @@ export function seriesPage(id) {
   const first = dateOf(series.occurrences[0]?.bookingId ?? '').value;
   // Replaces the date that was opened last, whose dialog would otherwise miss a payment or a cancellation.
   if (first) linkBooking(first);
-  const isOpen = series.occurrences.some(({ state = '' }) => ['held', 'requested', 'confirmed'].includes(state));
+  const openIds = series.occurrences.flatMap(({ state = '', bookingId = '' }) =>
+    ['held', 'requested', 'confirmed'].includes(state) ? [bookingId] : [],
+  );
   return html`<main class="narrow">
       <section class="card">
         <h2>${first ? bookingLabel(first) : texts.title}<small>${first ? residentLabel(first) : ''}</small></h2>
@@ -69,7 +69,7 @@ export function seriesPage(id) {
         </ul>
       </section>
       ${series.due ? html`<button class="go big" ?disabled=${isRunning('series')} @click=${() => takeCash(id)}>${icon('till')}${texts.cashForAll(formatMoney(series.due))}</button>` : nothing}
-      ${isOpen ? html`<button @click=${() => askToCancel(id)}>${texts.cancel}</button>` : nothing}
+      ${openIds.length ? html`<button ?disabled=${isRunning('series')} @click=${() => cancel(id, openIds)}>${texts.cancel}</button>` : nothing}
     </main>
     ${dialogView()}`;
 }

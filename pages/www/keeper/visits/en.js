@@ -11,7 +11,8 @@ export default {
   arrivedWithCash: sum => `Arrived, and received ${sum}`,
   absent: 'Resident absent',
   absentFrom: time => `If nobody opens, you can report it from ${time}.`,
-  absentMeans: 'Ring and call first. The visit then ends, and a resident who paid gets no refund.',
+  absentMeans:
+    'Ring and call first. The visit then ends. A resident who paid gets no refund, unless you were late or staff moved the visit.',
   surelyAbsent: 'Yes, nobody is at home',
   wasAbsent: 'You reported the resident as absent. If they have opened after all, record your arrival.',
   finishFirst: 'Every worker is still at another visit. Finish that one first.',

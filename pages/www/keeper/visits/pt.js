@@ -13,7 +13,8 @@ export default {
   arrivedWithCash: sum => `Cheguei e recebi ${sum}`,
   absent: 'Ninguém em casa',
   absentFrom: time => `Se ninguém abrir, pode registá-lo a partir de ${time}.`,
-  absentMeans: 'Toque e ligue primeiro. A visita termina, e quem já pagou não é reembolsado.',
+  absentMeans:
+    'Toque e telefone primeiro. A visita termina. Quem pagou não é reembolsado, salvo se a visita se atrasou ou a equipa a remarcou.',
   surelyAbsent: 'Sim, não está ninguém',
   wasAbsent: 'Registou que não estava ninguém. Se entretanto abriram a porta, registe a chegada.',
   finishFirst: 'Todos os profissionais estão noutra visita. Termine-a primeiro.',

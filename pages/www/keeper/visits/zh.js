@@ -9,7 +9,7 @@ export default {
   arrivedWithCash: (/** @type {string} */ sum) => `已上门，已收 ${sum}`,
   absent: '家中无人',
   absentFrom: (/** @type {string} */ time) => `如果无人应门，${time} 起可以上报。`,
-  absentMeans: '请先敲门并打电话。上报后这次上门结束，居民已付的费用不退。',
+  absentMeans: '请先按门铃并打电话。确认后本次上门即结束，已付款的居民不退款；您迟到或工作人员改过时间的除外。',
   surelyAbsent: '确认家中无人',
   wasAbsent: '您已上报家中无人。如果居民后来开了门，请登记上门。',
   finishFirst: '所有服务人员都还在其他上门服务中，请先结束那一次。',

@@ -121,7 +121,9 @@ function nextToday() {
                 </li>`,
             )}
           </ul>`
-        : html`<p class="soft">${facilityState.bookings ? texts.nothingToday : commonTexts.loading}</p>`
+        : html`<p class="soft">
+            ${facilityState.bookings && facilityState.hasAllLists ? texts.nothingToday : commonTexts.loading}
+          </p>`
     }
   </section>`;
 }

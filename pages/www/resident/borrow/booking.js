@@ -168,7 +168,12 @@ function heldCard(booking) {
  */
 function depositNote({ payments }) {
   const deposit = payments?.find(
-    each => each.purpose === 'deposit' && each.method === 'provider' && !each.checkout && each.state === 'released',
+    each =>
+      each.purpose === 'deposit' &&
+      each.method === 'provider' &&
+      !each.checkout &&
+      each.state === 'released' &&
+      !each.neverPaid,
   );
   return deposit
     ? html`<p class="note">${icon('check')}<span>${texts.depositReleased(formatMoney(deposit.amount))}</span></p>`

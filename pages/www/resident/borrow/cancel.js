@@ -60,8 +60,9 @@ export const cancel = (booking, agreed) =>
  * @param {Terms} shownTerms
  * @param {() => unknown} confirm
  * @param {() => void} dismiss
+ * @param {Booking} [booking] it, or a date of the series
  */
-export const termsSheet = (title, shownTerms, confirm, dismiss) =>
+export const termsSheet = (title, shownTerms, confirm, dismiss, booking) =>
   modal(
     title,
     html` <dl class="bill">
@@ -90,6 +91,7 @@ export const termsSheet = (title, shownTerms, confirm, dismiss) =>
             : nothing
         }
       </dl>
+      ${(shownTerms.refund.amount || shownTerms.deposit.amount) && booking?.payments?.some(each => each.method === 'cash' && each.state === 'authorised') ? html`<p class="soft">${texts.cashFromKeeper}</p>` : nothing}
       ${actionError()}
       <button class="hot" ?disabled=${actionState.isBusy} @click=${confirm}>${texts.cancelNow}</button>`,
     () => {
@@ -148,5 +150,6 @@ export const cancelDialog = booking =>
         () => {
           terms = null;
         },
+        booking,
       )
     : nothing;

@@ -190,6 +190,7 @@ export default {
   comesBack: 'Refund',
   isKept: 'Cancellation fee',
   depositBack: 'Deposit refund',
+  cashFromKeeper: 'You paid in cash, so collect the refund from the keeper.',
   costsNothing: 'Cancellation is free.',
   cancelNow: 'Cancel booking',
   cancelled: 'Cancelled',

@@ -100,7 +100,7 @@ const termsPart = (booking, time) =>
         ${
           terms.fee.amount
             ? html`<dl class="bill">
-                ${row(texts.moveExtra, terms.extra)}${row(texts.comesBack, terms.refund)}${row(texts.moveKept, terms.kept)}
+                ${row(texts.moveExtra, terms.extra)}${booking.dueAtCounter || booking.state === 'held' ? nothing : row(texts.comesBack, terms.refund)}${row(texts.moveKept, terms.kept)}
                 <div class="sum">
                   <dt>${texts.moveFee}</dt>
                   <dd>${formatMoney(terms.fee)}</dd>

@@ -193,6 +193,7 @@ export default {
   comesBack: 'Reembolso',
   isKept: 'Valor retido',
   depositBack: 'Caução devolvida',
+  cashFromKeeper: 'Pagou em dinheiro, por isso levante o reembolso junto do responsável.',
   costsNothing: 'Cancelar é grátis.',
   cancelNow: 'Cancelar reserva',
   cancelled: 'Cancelada',

@@ -189,6 +189,7 @@ export default {
   comesBack: '退款',
   isKept: '扣除',
   depositBack: '退还押金',
+  cashFromKeeper: '您以现金付款，退款请向管理员领取。',
   costsNothing: '可免费取消。',
   cancelNow: '取消预约',
   cancelled: '已取消',

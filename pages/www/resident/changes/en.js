@@ -28,6 +28,8 @@ export default {
     unavailable: 'The booking was cancelled, because the item was not returned in time.',
     worker_absent: 'The visit was cancelled, because no worker came in time.',
   },
+  youAsked: 'You had asked for that.',
+  noCharge: 'You pay nothing.',
   refused: 'Your request was not approved.',
   refusals: {
     unsuitable: 'The use is not suitable.',

@@ -30,6 +30,8 @@ export default {
     unavailable: 'A reserva foi cancelada, porque o artigo não foi devolvido a tempo.',
     worker_absent: 'A visita foi cancelada, porque ninguém chegou a tempo.',
   },
+  youAsked: 'Foi a seu pedido.',
+  noCharge: 'Não paga nada.',
   refused: 'O seu pedido não foi aprovado.',
   refusals: {
     unsuitable: 'O uso não é adequado.',

@@ -24,6 +24,20 @@ export default {
   },
   pending: 'On its way',
   failed: 'Refused by the payment provider',
+  cancellationReasons: {
+    resident_asked: 'The resident asked for it',
+    not_usable: 'The room or item cannot be used',
+    needed_otherwise: 'The time is needed for something else',
+    no_staff: 'No staff are available',
+    other: 'Another reason',
+  },
+  paidBack: {
+    alipay: sum => `${sum} goes back to Alipay.`,
+    wechat: sum => `${sum} goes back to WeChat Pay.`,
+    online: sum => `${sum} goes back to the card or account that paid it.`,
+    hold: sum => `The hold of ${sum} on the card or wallet is released.`,
+    cash: sum => `The keeper pays ${sum} back in cash.`,
+  },
   otherBooking: 'Open the other booking',
   reasons: {
     faulty: 'The item was faulty',

@@ -26,6 +26,20 @@ export default {
   },
   pending: 'Em curso',
   failed: 'Recusado pelo prestador de pagamentos',
+  cancellationReasons: {
+    resident_asked: 'A pedido do morador',
+    not_usable: 'A sala ou o artigo não pode ser usado',
+    needed_otherwise: 'O horário é necessário para outro fim',
+    no_staff: 'Não há pessoal disponível',
+    other: 'Outro motivo',
+  },
+  paidBack: {
+    alipay: sum => `O valor de ${sum} volta para o Alipay.`,
+    wechat: sum => `O valor de ${sum} volta para o WeChat Pay.`,
+    online: sum => `O valor de ${sum} volta para o cartão ou a conta de origem.`,
+    hold: sum => `A retenção de ${sum} no cartão ou na carteira é libertada.`,
+    cash: sum => `O responsável devolve ${sum} em dinheiro.`,
+  },
   otherBooking: 'Abrir a outra reserva',
   reasons: {
     faulty: 'O artigo estava avariado',

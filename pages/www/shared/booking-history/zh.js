@@ -22,6 +22,20 @@ export default {
   },
   pending: '处理中',
   failed: '支付机构拒绝了退款',
+  cancellationReasons: {
+    resident_asked: '应居民要求',
+    not_usable: '房间或物品无法使用',
+    needed_otherwise: '该时段另有用途',
+    no_staff: '人手不足',
+    other: '其他原因',
+  },
+  paidBack: {
+    alipay: (/** @type {string} */ sum) => `${sum} 退回支付宝。`,
+    wechat: (/** @type {string} */ sum) => `${sum} 退回微信支付。`,
+    online: (/** @type {string} */ sum) => `${sum} 原路退回。`,
+    hold: (/** @type {string} */ sum) => `预授权的 ${sum} 将解冻。`,
+    cash: (/** @type {string} */ sum) => `管理员退还现金 ${sum}。`,
+  },
   otherBooking: '打开另一条预约',
   reasons: {
     faulty: '物品有故障',

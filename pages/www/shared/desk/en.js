@@ -41,6 +41,7 @@ export default {
   description: 'What is damaged?',
   undoHandOut: 'Undo the check-out',
   undoHandOutMeans: 'It was recorded by mistake. The booking goes back to confirmed.',
+  undoRevivalMeans: 'The booking becomes a no-show again. Any cash recorded for its revival counts as not received.',
   undoReturn: 'Undo the check-in',
   undoReturnMeans: 'The resident still has it. The loan goes on at no extra charge.',
   which: 'Which one?',
@@ -56,6 +57,9 @@ export default {
   finishMeans: 'Everything is back in good condition.',
   cancel: 'Cancel booking',
   cancelMeans: 'The resident pays nothing, and is notified.',
+  cashIsListed: 'The cash is listed under Income until it is recorded as paid.',
+  cancelNow: 'Yes, cancel it',
+  cancelled: 'Cancelled',
   releaseDeposit: 'Refund the deposit',
   releaseDepositMeans: 'The whole deposit goes back now.',
   room: {

@@ -43,6 +43,7 @@ export default {
   description: 'O que está danificado?',
   undoHandOut: 'Anular a entrega',
   undoHandOutMeans: 'Foi registada por engano. A reserva volta a aguardar o morador.',
+  undoRevivalMeans: 'A reserva volta a ser uma falta. O dinheiro registado ao repô-la conta como não recebido.',
   undoReturn: 'Anular a receção',
   undoReturnMeans: 'O morador ainda o tem. O empréstimo continua sem custo adicional.',
   which: 'Qual?',
@@ -58,6 +59,9 @@ export default {
   finishMeans: 'Tudo foi devolvido em bom estado.',
   cancel: 'Cancelar a reserva',
   cancelMeans: 'O morador não paga nada e é notificado.',
+  cashIsListed: 'O valor em dinheiro fica em Receitas até ser registado como pago.',
+  cancelNow: 'Sim, cancelar',
+  cancelled: 'Cancelada',
   releaseDeposit: 'Devolver a caução',
   releaseDepositMeans: 'A caução é devolvida já, na totalidade.',
   room: {

@@ -87,12 +87,13 @@ export const remedy = (desk, label, means, send, fields = []) => ({
  * @param {'swap' | 'undoHandOut' | 'undoReturn' | 'undoCash' | 'excuse'} name
  * @param {(values: FormValues) => object} request
  * @param {Field[]} [fields]
+ * @param {string} [means]
  */
-const correction = (desk, name, request, fields = []) =>
+const correction = (desk, name, request, fields = [], means = correctionTexts(desk)[`${name}Means`]) =>
   remedy(
     desk,
     correctionTexts(desk)[name],
-    correctionTexts(desk)[`${name}Means`],
+    means,
     values =>
       requestWithRetry('POST', `/v1/bookings/${desk.booking.bookingId}/corrections`, {
         ...request(values),
@@ -196,6 +197,8 @@ function unitRemedies(desk, isContinued) {
   const spare = units.filter(unit => !claimed.get(unit.unitId) && !unit.retired && unit.condition !== 'damaged');
   const isCompleted = state === 'completed';
   const end = Date.parse(booking.end);
+  const kinds = historyOf(booking.bookingId).value?.items.map(each => each.kind) ?? [];
+  const isRevived = kinds.lastIndexOf('revived') > kinds.lastIndexOf('hand_out_undone');
   return [
     !booking.visit &&
       out.length > 0 &&
@@ -213,7 +216,13 @@ function unitRemedies(desk, isContinued) {
     state === 'in_use' &&
       !(out.length && back.length) &&
       !booking.payments?.some(payment => payment.taken) &&
-      correction(desk, 'undoHandOut', () => ({ action: 'undo_hand_out' })),
+      correction(
+        desk,
+        'undoHandOut',
+        () => ({ action: 'undo_hand_out' }),
+        [],
+        isRevived ? texts.undoRevivalMeans : undefined,
+      ),
     (isCompleted
       ? !isContinued && (!booking.visit || now() < end + VISIT_UNDO_MS)
       : out.length > 0 && back.length > 0) &&

@@ -39,6 +39,7 @@ export default {
   description: '哪里损坏了？',
   undoHandOut: '撤销借出',
   undoHandOutMeans: '登记有误时使用，预约恢复为等待居民到场。',
+  undoRevivalMeans: '预约将恢复为未到场，恢复预约时登记的现金视为未收。',
   undoReturn: '撤销归还',
   undoReturnMeans: '居民其实还在使用，借用继续，不另收费。',
   which: '哪一件？',
@@ -54,6 +55,9 @@ export default {
   finishMeans: '物品已全部完好归还。',
   cancel: '取消预约',
   cancelMeans: '居民无需付款，并会收到通知。',
+  cashIsListed: '待退的现金列在“收入”中，直到登记为已退。',
+  cancelNow: '确认取消',
+  cancelled: '已取消',
   releaseDeposit: '退还押金',
   releaseDepositMeans: '立即全额退还押金。',
   room: {

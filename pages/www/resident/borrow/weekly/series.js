@@ -131,6 +131,7 @@ export function seriesView(id) {
                 () => {
                   terms = null;
                 },
+                cachedGet(`/v1/bookings/${series.occurrences[series.occurrences.length - 1]?.bookingId}`),
               )
             : nothing
         }`;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -288,9 +289,71 @@ class DeskPageTest extends PageTest {
 
         page.getByText("260.00 in cash for all dates").click();
         assertThat(api.received("POST " + series + "/confirm")).isEqualTo(json("{'payment': {'method': 'cash'}}"));
+        for (String date : List.of("kitchen-b", "next")) {
+            api.stub("GET /v1/bookings/" + date, FakeFacility.booking("kitchen", "confirmed", 11, 13, paid("cash")));
+        }
         press(page, "Cancel all remaining dates");
+        assertThat(page.locator("dialog")).containsText("The keeper pays ¥260.00 back in cash");
+        page.getByLabel("Reason").selectOption("no_staff");
         submit(page, "series-cancellation");
-        assertThat(platform.requests).contains("POST " + series + "/cancel");
+        assertThat(api.received("POST " + series + "/cancel")).isEqualTo(json("{'reason': 'no_staff'}"));
+    }
+
+    @Test
+    void aCancellationShowsTheAmountAndNeedsAReason() {
+        String path = "/v1/bookings/kitchen-b";
+        api.stub("GET " + path, FakeFacility.booking("kitchen", "confirmed", 11, 13, paid("provider")));
+        api.stub("POST " + path + "/cancel", FakeFacility.booking("kitchen", "cancelled", 11, 13, ""));
+        Page page = open("/keeper/#/booking/kitchen-b", 390);
+        assertThat(page.locator("dialog .bill")).containsText(Pattern.compile("\\w{3},? \\d+ \\w{3,4} 11:00"));
+
+        press(page, "Cancel booking");
+        assertThat(page.locator("dialog")).containsText("The hold of ¥130.00");
+        press(page, "Yes, cancel it");
+        assertThat(page.getByLabel("Reason")).isFocused();
+        page.getByLabel("Reason").selectOption("not_usable");
+        submit(page, "cancellation");
+
+        assertThat(api.received("POST " + path + "/cancel")).isEqualTo(json("{'reason': 'not_usable'}"));
+    }
+
+    @Test
+    void aDeductionNamesTheCashToHandBack() {
+        Page page = openWithAnOverdueDrill("cash");
+        page.getByText("Damage or problem").click();
+
+        page.getByLabel("Deduct from the ¥50.00 deposit").fill("20");
+
+        assertThat(page.locator("main")).containsText("Hand back ¥30.00 in cash");
+    }
+
+    @Test
+    void todayListsReturnsApartAndIsNotEmptyBeforeEveryListHasLoaded() {
+        var loan = json(FakeFacility.booking("drill", "in_use", -30, -29, ""));
+        var next = json(FakeFacility.booking("kitchen", "confirmed", -28, -27, ""));
+        platform.handlers.put(
+                "GET /v1/bookings",
+                request -> request.query().contains("state=")
+                        ? Reply.problem(503, "unavailable")
+                        : Map.of("items", List.of()));
+        Page page = open("/keeper/", 390);
+        page.waitForResponse(response -> response.url().contains("state=overdue"), () -> {});
+        assertThat(page.getByText("No check-outs or returns due")).hasCount(0);
+
+        platform.handlers.put(
+                "GET /v1/bookings",
+                request -> Map.of("items", request.query().contains("state=") ? List.of() : List.of(loan, next)));
+        page.reload();
+
+        assertThat(page.locator("main h2")).hasText(new String[] {"Due back", "Coming up"});
+        check(page, "due-back");
+    }
+
+    private static String paid(String method) {
+        return """
+                'payments': [{'purpose': 'fee', 'method': '%1$s', 'state': 'authorised', 'amount': %2$s},
+                             {'purpose': 'deposit', 'method': '%1$s', 'state': 'authorised', 'amount': %3$s}],
+                """.formatted(method, yuan(3000), yuan(10_000));
     }
 
     @Test

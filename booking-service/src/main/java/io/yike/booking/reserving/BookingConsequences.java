@@ -200,7 +200,7 @@ public class BookingConsequences {
         }
         Money none = Money.zero(charges.fee().currency());
         switch (ended) {
-            case BookingState.Cancelled(Money kept, var _) -> {
+            case BookingState.Cancelled(Money kept, var _, var _) -> {
                 settlePayments.settle(booking.id(), Purpose.FEE, kept == null ? none : kept);
                 settlePayments.settle(booking.id(), Purpose.DEPOSIT, none);
             }

@@ -5,6 +5,7 @@ import io.yike.booking.reserving.domain.Booking.Consent;
 import io.yike.booking.reserving.domain.Booking.Line;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.BookingState.Held;
+import io.yike.booking.reserving.domain.CancellationReason;
 import io.yike.booking.reserving.domain.Charges;
 import io.yike.booking.reserving.domain.KeeperRefusal;
 import io.yike.kit.jdbc.Row;
@@ -142,7 +143,7 @@ final class BookingRows {
                 new BookingState.NotApproved(
                         WireValues.constant(KeeperRefusal.class, row.text("refused_because")),
                         row.findText("refusal_note").orElse(null));
-            case "cancelled" -> new BookingState.Cancelled(kept(row), row.flag("given_up_late"));
+            case "cancelled" -> new BookingState.Cancelled(kept(row), row.flag("given_up_late"), row.findText("cancelled_because").map(why -> WireValues.constant(CancellationReason.class, why)).orElse(null));
             case "no_show" -> new BookingState.NoShow();
             default -> throw new SQLException("Unknown booking state: " + stateValue);
         };

@@ -243,7 +243,7 @@ public class Bookings {
                             present_start = :presentStart, present_end = :presentEnd, not_moved_because = :notMovedBecause,
                             not_moved_note = :notMovedNote, forfeited = :forfeited, free_minutes = :freeMinutes,
                             requested_price_change = :requestedPriceChange, requested_fee_change = :requestedFeeChange,
-                            requested_free_minutes = :requestedFreeMinutes,
+                            requested_free_minutes = :requestedFreeMinutes, cancelled_because = :cancelledBecause,
                             paid_until = case when :begunAt::timestamptz is not null then greatest(paid_until, upper(during)) end,
                             delayed = delayed and (during = tstzrange(:start, :end)
                                 or during = tstzrange(:presentStart::timestamptz, :presentEnd::timestamptz)
@@ -262,10 +262,15 @@ public class Bookings {
                 .params(BookingRows.charges(booking))
                 .param(
                         "kept",
-                        booking.state() instanceof BookingState.Cancelled(Money kept, var _) && kept != null
+                        booking.state() instanceof BookingState.Cancelled(Money kept, var _, var _) && kept != null
                                 ? kept.amount()
                                 : null)
-                .param("givenUpLate", booking.state() instanceof BookingState.Cancelled(var _, boolean late) && late)
+                .param("givenUpLate", booking.state() instanceof BookingState.Cancelled it && it.late())
+                .param(
+                        "cancelledBecause",
+                        booking.state() instanceof BookingState.Cancelled(var _, var _, var why) && why != null
+                                ? WireValues.wireValue(why)
+                                : null)
                 .param("refusedBecause", refused == null ? null : WireValues.wireValue(refused.why()))
                 .param("refusalNote", refused == null ? null : refused.note())
                 .param("presentStart", confirmedTime == null ? null : Row.utc(confirmedTime.start()))

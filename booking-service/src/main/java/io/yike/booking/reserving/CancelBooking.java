@@ -8,6 +8,7 @@ import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.TermsChanged;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.CancelTerms;
+import io.yike.booking.reserving.domain.CancellationReason;
 import io.yike.booking.reserving.domain.CorrectionKind;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.booking.visits.Visits;
@@ -64,7 +65,7 @@ public class CancelBooking {
     public Optional<Decision> cancel(UUID bookingId, boolean byKeeper, @Nullable Money keptAtMost) {
         Instant now = clock.instant();
         return changeBooking.change(bookingId, Cause.of(byKeeper), booking -> {
-            Decision decision = cancelOrLeave(booking, now, byKeeper);
+            Decision decision = cancelOrLeave(booking, now, byKeeper, null);
             CancelTerms terms = terms(Stream.of(decision), now, byKeeper);
             return terms.keepsAtMost(keptAtMost) ? decision : new Decision.Denied(new TermsChanged(terms.kept()));
         });
@@ -72,37 +73,38 @@ public class CancelBooking {
 
     /// Cancels the booking for free. If its room is in use, the resident pays only for the time until now.
     @Transactional
-    public Optional<Decision> cancelAsStaff(UUID bookingId, String actor) {
+    public Optional<Decision> cancelAsStaff(UUID bookingId, String actor, @Nullable CancellationReason why) {
         bookings.findLocked(bookingId)
                 .filter(booking -> booking.leave(claims.hasUnitsHandedOut(bookingId)) instanceof Decision.Changed)
                 .ifPresent(booking -> {
                     corrections.add(booking, CorrectionKind.CUT_SHORT, actor);
                     refundBooking.giveBackTime(booking, clock.instant(), actor);
                 });
-        return cancel(bookingId, true, null);
+        return changeBooking.change(bookingId, Cause.KEEPER, booking -> cancelOrLeave(booking, clock.instant(), true, why));
     }
 
     /// Cancels all bookings of a series that have not started. It first locks them all in id order, to avoid
     /// deadlocks.
     ///
     /// @param keptAtMost the total cancellation fee that the resident agreed to; null for no limit
+    /// @param why the reason that a keeper gives
     /// @return the refusal; empty on success
     @Transactional
-    public Optional<BookingRefusal> cancelSeries(UUID seriesId, boolean byKeeper, @Nullable Money keptAtMost) {
+    public Optional<BookingRefusal> cancelSeries(UUID seriesId, boolean byKeeper, @Nullable Money keptAtMost, @Nullable CancellationReason why) {
         Instant now = clock.instant();
         List<Booking> locked = bookings.lockSeries(seriesId);
-        CancelTerms terms = terms(locked.stream().map(booking -> cancelled(booking, now, byKeeper)), now, byKeeper);
+        CancelTerms terms = seriesTerms(locked, byKeeper, now);
         if (!terms.keepsAtMost(keptAtMost)) {
             return Optional.of(new TermsChanged(terms.kept()));
         }
         locked.forEach(
-                booking -> changeBooking.saveDecision(booking, Cause.of(byKeeper), cancelled(booking, now, byKeeper)));
+                booking -> changeBooking.saveDecision(booking, Cause.of(byKeeper), cancelled(booking, now, byKeeper, byKeeper ? why : null)));
         return Optional.empty();
     }
 
     /// Cancels a locked booking for free, because its time was closed.
     void cancelClosed(Booking booking) {
-        changeBooking.saveDecision(booking, Cause.CLOSURE, cancelled(booking, clock.instant(), true));
+        changeBooking.saveDecision(booking, Cause.CLOSURE, cancelled(booking, clock.instant(), true, null));
     }
 
     /// The terms for cancelling a booking now, or the reason why it cannot be cancelled.
@@ -117,11 +119,11 @@ public class CancelBooking {
     /// Returns what would be refunded and kept if the booking were cancelled now.
     public TermsResult terms(Booking booking, boolean byKeeper) {
         Instant now = clock.instant();
-        return switch (cancelOrLeave(booking, now, byKeeper)) {
+        return switch (cancelOrLeave(asPaid(booking), now, byKeeper, null)) {
             case Decision.Changed _
             when byKeeper && booking.state() instanceof BookingState.InUse -> {
                 Booking unrefunded = refundBooking.afterRefunds(booking);
-                CancelTerms whole = terms(Stream.of(cancelOrLeave(unrefunded, now, true)), now, true);
+                CancelTerms whole = terms(Stream.of(cancelOrLeave(unrefunded, now, true, null)), now, true);
                 Money unused = new Money(
                         -unrefunded.cutShortAt(now).fee(), whole.kept().currency());
                 yield new TermsResult.Cancellable(
@@ -135,21 +137,29 @@ public class CancelBooking {
 
     /// Returns what would be refunded and kept if the rest of the series were cancelled now.
     public CancelTerms seriesTerms(List<Booking> series, boolean byKeeper) {
-        Instant now = clock.instant();
-        return terms(series.stream().map(booking -> cancelled(booking, now, byKeeper)), now, byKeeper);
+        return seriesTerms(series, byKeeper, clock.instant());
     }
 
-    private Decision cancelOrLeave(Booking booking, Instant now, boolean byKeeper) {
+    private CancelTerms seriesTerms(List<Booking> series, boolean byKeeper, Instant now) {
+        return terms(series.stream().map(booking -> cancelled(asPaid(booking), now, byKeeper, null)), now, byKeeper);
+    }
+
+    /// A held booking is not paid yet, so its terms promise no refund.
+    private static Booking asPaid(Booking booking) {
+        return booking.state() instanceof BookingState.Held ? booking.withCharges(null) : booking;
+    }
+
+    private Decision cancelOrLeave(Booking booking, Instant now, boolean byKeeper, @Nullable CancellationReason why) {
         return booking.state() instanceof BookingState.InUse
                 ? booking.leave(claims.hasUnitsHandedOut(booking.id()))
-                : cancelled(booking, now, byKeeper);
+                : cancelled(booking, now, byKeeper, why);
     }
 
     /// Returns the decision to cancel the booking. An unpaid booking loses its charges, so no fee is kept or
     /// refunded.
-    private Decision cancelled(Booking booking, Instant now, boolean byKeeper) {
+    private Decision cancelled(Booking booking, Instant now, boolean byKeeper, @Nullable CancellationReason why) {
         return (counterPayments.isUnpaid(booking) ? booking.withCharges(null) : booking)
-                .cancel(now, isFree(booking, byKeeper));
+                .cancel(now, isFree(booking, byKeeper), why);
     }
 
     private boolean isFree(Booking booking, boolean byKeeper) {

@@ -13,10 +13,12 @@ import io.yike.booking.reserving.domain.BookingState.Held;
 import io.yike.booking.reserving.domain.BookingState.NotApproved;
 import io.yike.booking.reserving.domain.BookingState.Requested;
 import io.yike.booking.reserving.domain.CancelTerms;
+import io.yike.booking.reserving.domain.CancellationReason;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.booking.visits.Visits;
 import io.yike.booking.visits.domain.Visit;
 import io.yike.booking.wire.Prices;
+import io.yike.contracts.booking.model.BookingCancellationReasonJson;
 import io.yike.contracts.booking.model.BookingJson;
 import io.yike.contracts.booking.model.BookingLineJson;
 import io.yike.contracts.booking.model.BookingPaymentJson;
@@ -141,6 +143,10 @@ class BookingWire {
                                 ? new TimeWindowJson(WireValues.time(present.start()), WireValues.time(present.end()))
                                 : null)
                 .refused(booking.state() instanceof NotApproved refused ? refusal(refused) : null)
+                .cancellationReason(
+                        booking.state() instanceof Cancelled(var _, var _, var why) && why != null
+                                ? BookingCancellationReasonJson.fromValue(WireValues.wireValue(why))
+                                : null)
                 .notMoved(booking.state() instanceof Confirmed(NotApproved why) && why != null ? refusal(why) : null)
                 .consent(
                         consent == null
@@ -162,7 +168,7 @@ class BookingWire {
                         (charges != null && CounterPayments.isUnpaid(booking, paid))
                                 ? Prices.of(charges.approved().fee().plus(charges.deposit()))
                                 : null)
-                .kept(booking.state() instanceof Cancelled(Money kept, var _) && kept != null ? Prices.of(kept) : null)
+                .kept(booking.state() instanceof Cancelled(Money kept, var _, var _) && kept != null ? Prices.of(kept) : null)
                 .payments(
                         charges == null
                                 ? null
@@ -201,6 +207,11 @@ class BookingWire {
                 .until(WireValues.timeOrNull(payment.extendsTo()))
                 .from(WireValues.timeOrNull(payment.startsAt()))
                 .checkout(payment.method() == Method.CHECKOUT ? true : null)
+                .neverPaid(
+                        payment.state() instanceof PaymentState.Doubtful
+                                        || payment.state() instanceof PaymentState.NeverHeld
+                                ? true
+                                : null)
                 .payBy(payment.awaitsPayer() ? WireValues.timeOrNull(payment.payBy()) : null)
                 .taken(
                         payment.taken().isZero() || payment.state() instanceof PaymentState.Capturing
@@ -241,6 +252,11 @@ class BookingWire {
     /// Returns the cancellation fee that the caller agreed to; null for no limit.
     static @Nullable Money keptAtMost(@Nullable CancellationJson cancellation) {
         return money(cancellation == null ? null : cancellation.getKeptAtMost());
+    }
+
+    static @Nullable CancellationReason reason(@Nullable CancellationJson cancellation) {
+        var reason = cancellation == null ? null : cancellation.getReason();
+        return reason == null ? null : WireValues.constant(CancellationReason.class, reason.getValue());
     }
 
     static @Nullable Money money(@Nullable PriceJson price) {

@@ -194,7 +194,7 @@ class BookingsController implements BookingsApi {
         return ResponseEntity.ok(wire.wire(BookingProblems.bookingOrThrow(
                 byStaff
                         ? cancelBooking.cancelAsStaff(
-                                bookingId, currentCaller.get().subject())
+                                bookingId, currentCaller.get().subject(), BookingWire.reason(cancellation))
                         : cancelBooking.cancel(bookingId, false, BookingWire.keptAtMost(cancellation)))));
     }
 }

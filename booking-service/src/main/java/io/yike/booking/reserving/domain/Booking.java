@@ -182,6 +182,11 @@ public record Booking(
     ///
     /// @param byKeeper whether the keeper cancels, in which case no fee is kept
     public Decision cancel(Instant now, boolean byKeeper) {
+        return cancel(now, byKeeper, null);
+    }
+
+    /// Cancels the booking with the reason that staff gave, if any.
+    public Decision cancel(Instant now, boolean byKeeper, @Nullable CancellationReason why) {
         return switch (state) {
             case Upcoming _ -> {
                 Optional<Span> currentTime = findConfirmedTime();
@@ -192,7 +197,8 @@ public record Booking(
                                 !byKeeper
                                         && currentTime
                                                 .filter(time -> !now.isBefore(time.start()))
-                                                .isPresent()),
+                                                .isPresent(),
+                                why),
                         BookingEvent.CANCELLED);
             }
             case Cancelled _ -> new Decision.Ignored(this);

@@ -133,7 +133,7 @@ class BookingTest {
 
     private static boolean isLate(BookingState state, Instant at, boolean byKeeper) {
         return inState(state).cancel(at, byKeeper) instanceof Decision.Changed(Booking changed, var _)
-                && changed.state() instanceof Cancelled(var _, boolean late)
+                && changed.state() instanceof Cancelled(var _, boolean late, var _)
                 && late;
     }
 
