@@ -509,6 +509,16 @@ channels:
     messages:
       ClaimDeclined: {$ref: '#/components/messages/ClaimDeclined'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  AccountOrderAdjusted:
+    address: account.order_adjusted.v1
+    messages:
+      AccountOrderAdjusted: {$ref: '#/components/messages/AccountOrderAdjusted'}
+    bindings: {$ref: '#/components/channelBindings/events'}
+  AccountBookingAdjusted:
+    address: account.booking_adjusted.v1
+    messages:
+      AccountBookingAdjusted: {$ref: '#/components/messages/AccountBookingAdjusted'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   RefundDue:
     address: refund.due.v1
     messages:
@@ -1983,6 +1993,16 @@ operations:
     description: order-service publishes `claim.declined.v1`.
     channel: {$ref: '#/channels/ClaimDeclined'}
     tags: [{name: order-service}]
+  orderSendsAccountOrderAdjusted:
+    action: send
+    description: order-service publishes `account.order_adjusted.v1`.
+    channel: {$ref: '#/channels/AccountOrderAdjusted'}
+    tags: [{name: order-service}]
+  bookingSendsAccountBookingAdjusted:
+    action: send
+    description: booking-service publishes `account.booking_adjusted.v1`.
+    channel: {$ref: '#/channels/AccountBookingAdjusted'}
+    tags: [{name: booking-service}]
   orderSendsRefundDue:
     action: send
     description: order-service publishes `refund.due.v1`.
@@ -1998,6 +2018,18 @@ operations:
     action: receive
     description: webhook-service delivers the event to the parties it concerns.
     channel: {$ref: '#/channels/ClaimDeclined'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
+  webhookReceivesAccountOrderAdjusted:
+    action: receive
+    description: webhook-service delivers the event to the parties it concerns.
+    channel: {$ref: '#/channels/AccountOrderAdjusted'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
+  webhookReceivesAccountBookingAdjusted:
+    action: receive
+    description: webhook-service delivers the event to the parties it concerns.
+    channel: {$ref: '#/channels/AccountBookingAdjusted'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesRefundDue:
@@ -3549,6 +3581,32 @@ components:
               properties:
                 type: {const: claim.declined.v1}
                 data: {$ref: './events/claim.declined.v1.schema.json'}
+    AccountOrderAdjusted:
+      name: account.order_adjusted.v1
+      title: A party's share of an order changed
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: account.order_adjusted.v1}
+                data: {$ref: './events/account.order_adjusted.v1.schema.json'}
+    AccountBookingAdjusted:
+      name: account.booking_adjusted.v1
+      title: A facility's share of a booking changed
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: account.booking_adjusted.v1}
+                data: {$ref: './events/account.booking_adjusted.v1.schema.json'}
     RefundDue:
       name: refund.due.v1
       title: A cash refund is waiting to be collected

@@ -1,9 +1,10 @@
 /// The courier's settings: appearance, vehicle and end of shift. Dispatch offers only what the vehicle can carry, and
 /// nothing after the shift.
-import { requestJson, requestWithRetry, now, sendRequest } from '../shared/api.js';
+import { requestWithRetry, now, sendRequest } from '../shared/api.js';
 import { redraw, html, nothing, showToast } from '../shared/render.js';
 import { formatTime, errorMessage } from '../shared/i18n.js';
 import { trip } from './trip-state.js';
+import { changeShift } from './trip.js';
 import { texts } from './texts.js';
 
 export { texts as alertTexts } from '../shared/alerts/texts.js';
@@ -85,7 +86,10 @@ export const equipmentCard = ({ onShift, shiftEndsAt, vehicle, coolBox }) =>
       ${
         onShift
           ? field(texts.until, shiftEndsAt, shiftEndOptions(shiftEndsAt), time =>
-              updateCourier(() => requestJson('POST', `/v1/couriers/${trip.id}/shift/start?until=${time}`)),
+              changeShift('start', `?until=${time}`).catch(failure => {
+                showToast(errorMessage(failure));
+                redraw();
+              }),
             )
           : nothing
       }

@@ -19,6 +19,12 @@ export const trip = {
    * @type {Courier | null}
    */
   storedCourier: null,
+  isChangingShift: false,
+  /**
+   * The response to this page's change of the shift, which needs no notice.
+   * @type {Courier | null}
+   */
+  ownShift: null,
   /** @type {CourierOffer | null} */
   offer: null,
   /**

@@ -173,11 +173,19 @@ export async function loadStore(id, point) {
   if (store) trip.stores[id] = { name: nameOf(store), address: addressOf(store), phone: store.phone };
 }
 
-/** @param {'start' | 'end'} action */
-export async function changeShift(action) {
-  trip.courier = await requestJson(
-    'POST',
-    action === 'start' ? `/v1/couriers/${trip.id}/shift/start` : `/v1/couriers/${trip.id}/shift/end`,
-  );
+/**
+ * @param {'start' | 'end'} action
+ * @param {string} [query]
+ */
+export async function changeShift(action, query = '') {
+  trip.isChangingShift = true;
+  try {
+    trip.courier = trip.ownShift = await requestJson(
+      'POST',
+      action === 'start' ? `/v1/couriers/${trip.id}/shift/start${query}` : `/v1/couriers/${trip.id}/shift/end`,
+    );
+  } finally {
+    trip.isChangingShift = false;
+  }
   redraw();
 }

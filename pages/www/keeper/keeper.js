@@ -232,7 +232,6 @@ async function openFacility(person) {
   facilityState.isOperator = !ownFacilityIds.includes(facilityId ?? '') && person.roles.includes('operator');
   facilityState.hasOthers = ownFacilityIds.length > 1;
   facilityState.keeperName = person.name ?? '';
-  facilityState.keeperSubject = person.subject;
   if (!facilityId || !(ownFacilityIds.includes(facilityId) || facilityState.isOperator)) {
     showPage(noFacilityPage);
     return;

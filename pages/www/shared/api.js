@@ -61,9 +61,6 @@ export const sleep = ms => new Promise(done => setTimeout(done, ms));
 /** i18n.js sets `load`. An error can occur before the page has loaded its error messages. */
 export const errorMessages = { load: async () => {} };
 
-/** `onSuccess` gets the path of each successful write. */
-export const writes = { onSuccess: /** @type {(path: string) => void} */ (() => {}) };
-
 /** connection.js sets `onEnd`, which gets the outcome of each GET that its caller did not abort. */
 export const reads = { onEnd: /** @type {(path: string, isUnavailable: boolean) => void} */ (() => {}) };
 
@@ -115,7 +112,6 @@ export async function sendRequest(method, path, options = {}) {
   }
   updateClockOffset(response);
   if (method === 'GET') reads.onEnd(path, response.status > 501);
-  if (response.ok && ['POST', 'PUT'].includes(method)) writes.onSuccess(path);
   if (response.ok || response.status === 304) return response;
   // A reverse proxy may send `Retry-After` as a date, which counts as one second; callers add their own backoff.
   if (RETRYABLE_STATUSES.has(response.status))

@@ -1,21 +1,7 @@
 /// Explains to a courier what a store, a buyer, an operator or a deadline has changed.
-import { now } from '../../shared/api.js';
 import { formatMoney, formatTime } from '../../shared/i18n.js';
-import {
-  findDetails,
-  isOwn,
-  noticeState,
-  noticesView as unreadNotices,
-  watchNotices,
-} from '../../shared/notices/notices.js';
-import {
-  actorOf,
-  adjustmentNotice,
-  compensationNotice,
-  correctionNotice,
-  orderName,
-  reasonText,
-} from '../../shared/notices/orders.js';
+import { findDetails, noticeState, noticesView as unreadNotices, watchNotices } from '../../shared/notices/notices.js';
+import { correctionNotice, orderName, reasonText, shareNotice } from '../../shared/notices/orders.js';
 import { texts as noticeTexts } from '../../shared/notices/texts.js';
 import { texts as courierTexts } from '../texts.js';
 import { trip } from '../trip-state.js';
@@ -23,6 +9,7 @@ import { texts } from './texts.js';
 
 /** The feed has an event a moment after the trip shows its effect. */
 const FEED_DELAYS_MS = [0, 1500, 4000];
+const REASONS_OF_OTHERS = ['called_back', 'bag_lost', 'courier_silent', 'pickup_overdue'];
 
 /** @param {{deliveryId: string}} data */
 const nameOf = async ({ deliveryId }) =>
@@ -38,60 +25,60 @@ function whyOf({ reason, fault }) {
 /** @param {{courierPay?: import('../../types.js').Money}} data */
 const payOf = ({ courierPay }) => (courierPay ? texts.paid(formatMoney(courierPay)) : courierTexts.tripUnpaid);
 
-/** @param {import('../../shared/notices/ledger.js').Posting} posting */
-const refundNotice = ({ line, money }) => ({
-  what: noticeTexts.refunded(orderName(line.orderNumber)),
-  why: texts.refundIsYours,
-  money,
-});
-
 /**
- * Explains a step unless the courier took it.
+ * Explains a step unless the courier took it. Without an actor, only a reason can show that they did not.
  * @param {(order: string, data: any) => import('../../shared/notices/notices.js').Notice} explain
+ * @returns {import('../../shared/notices/notices.js').Explainers[string]}
  */
-const ifByOthers = explain => async (/** @type {import('../../shared/notices/notices.js').FeedEvent} */ event) =>
-  (await actorOf(event)) === 'courier' ? undefined : explain(await nameOf(event.data), event.data);
+const ifByOthers =
+  explain =>
+  async ({ actor, data }) =>
+    (actor ? actor !== 'courier' : REASONS_OF_OTHERS.includes(data.reason))
+      ? explain(await nameOf(data), data)
+      : undefined;
 
-const readFeed = watchNotices({
-  party: `courier:${trip.id}`,
-  account: `/v1/accounts/courier:${trip.id}`,
-  ownWrites: /\/withdraw$|\/shift\//,
-  postings: { adjustment: adjustmentNotice, compensation: compensationNotice, delivery_refund: refundNotice },
-  events: {
-    'delivery.cancelled.v1': async ({ data }) => ({
-      what: texts.cancelled(await nameOf(data)),
-      why: whyOf(data),
-      money: texts.notPickedUp,
-    }),
-    'delivery.unassigned.v1': async ({ data }) =>
-      isOwn(data.deliveryId, data.at)
-        ? undefined
-        : { what: texts.reassigned(await nameOf(data)), why: whyOf(data), money: texts.notPickedUp },
-    'delivery.corrected.v1': async ({ data }) =>
-      data.actor === 'operator' ? correctionNotice(await nameOf(data), data) : undefined,
-    'delivery.returning.v1': ifByOthers((order, data) => ({
-      what: texts.goesBack(order),
-      why: whyOf(data),
-      money: data.fault === 'courier' ? courierTexts.tripUnpaid : courierTexts.tripPaid,
-    })),
-    'delivery.returned.v1': ifByOthers((order, data) =>
-      data.reason === 'bag_lost'
-        ? { what: texts.isLost(order), why: whyOf(data), money: payOf(data) }
-        : {
-            what: texts.isBack(order),
-            why: data.secondTrip ? texts.sentAgain : texts.returnConfirmed,
-            money: payOf(data),
-          },
-    ),
-    'delivery.delivered.v1': ifByOthers((order, data) => ({
-      what: noticeTexts.delivered(order),
-      why: noticeTexts.recordedForYou,
-      money: `${payOf(data)} ${data.collected?.method === 'cash' ? texts.holdsCash(formatMoney(data.collected.amount)) : ''}`,
-    })),
-  },
+const readFeed = watchNotices(`courier:${trip.id}`, {
+  'account.order_adjusted.v1': async event => ({
+    ...(await shareNotice(event)),
+    ...(event.data.kind === 'refund' && { why: texts.refundIsYours }),
+  }),
+  'delivery.cancelled.v1': async ({ data }) => ({
+    what: texts.cancelled(await nameOf(data)),
+    why: whyOf(data),
+    money: texts.notPickedUp,
+  }),
+  'delivery.unassigned.v1': ifByOthers((order, data) => ({
+    what: texts.reassigned(order),
+    why: whyOf(data),
+    money: texts.notPickedUp,
+  })),
+  'delivery.corrected.v1': async ({ data }) =>
+    data.actor === 'operator' ? correctionNotice(await nameOf(data), data) : undefined,
+  'delivery.returning.v1': ifByOthers((order, data) => ({
+    what: texts.goesBack(order),
+    why: whyOf(data),
+    money: data.fault === 'courier' ? courierTexts.tripUnpaid : courierTexts.tripPaid,
+  })),
+  'delivery.returned.v1': ifByOthers((order, data) =>
+    data.reason === 'bag_lost'
+      ? { what: texts.isLost(order), why: whyOf(data), money: payOf(data) }
+      : {
+          what: texts.isBack(order),
+          why: data.secondTrip ? texts.sentAgain : texts.returnConfirmed,
+          money: payOf(data),
+        },
+  ),
+  'delivery.delivered.v1': ifByOthers((order, data) => ({
+    what: noticeTexts.delivered(order),
+    why: noticeTexts.recordedForYou,
+    money: `${payOf(data)} ${data.collected?.method === 'cash' ? texts.holdsCash(formatMoney(data.collected.amount)) : ''}`,
+  })),
 });
 
 let checkedCourier = trip.storedCourier;
+
+/** @param {import('../../types.js').Courier} courier */
+const shiftOf = ({ onShift, shiftEndsAt }) => (onShift ? `until ${Date.parse(shiftEndsAt ?? '') || 'ended'}` : 'off');
 
 /** A shift has no events and no history, so the notice cannot name who changed it. */
 function checkShift() {
@@ -103,12 +90,10 @@ function checkShift() {
     : shiftEndsAt
       ? texts.shiftEndsAt(formatTime(shiftEndsAt))
       : texts.shiftStarted;
-  noticeState(
-    onShift ? `until ${Date.parse(shiftEndsAt ?? '') || 'ended'}` : 'off',
-    isOwn('/shift/', new Date(now()).toISOString())
-      ? undefined
-      : { what, why: texts.changedElsewhere, money: texts.payStays },
-  );
+  const shift = shiftOf(trip.courier);
+  const isByCourier = trip.isChangingShift || (trip.ownShift && shiftOf(trip.ownShift) === shift);
+  trip.ownShift = null;
+  noticeState(shift, isByCourier ? undefined : { what, why: texts.changedElsewhere, money: texts.payStays });
 }
 
 export function noticesView() {

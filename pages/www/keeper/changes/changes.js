@@ -1,8 +1,8 @@
-/// Explains to a keeper what a resident, a colleague or an operator has changed.
+/// Explains to a keeper what a resident, an operator or a deadline has changed.
 import { texts as historyTexts } from '../../shared/booking-history/texts.js';
 import { texts as deskTexts } from '../../shared/desk/texts.js';
 import { formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
-import { findDetails, isOwn, watchNotices } from '../../shared/notices/notices.js';
+import { decidedBy, earningsChange, findDetails, findLine, watchNotices } from '../../shared/notices/notices.js';
 import { texts as noticeTexts } from '../../shared/notices/texts.js';
 import { facilityState, resourceName } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
@@ -13,9 +13,13 @@ export { noticesView } from '../../shared/notices/notices.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
 /** @typedef {import('../../shared/notices/notices.js').FeedEvent} FeedEvent */
+/** @typedef {import('../../shared/notices/notices.js').Explainers[string]} Explainer */
 
 /** @type {Record<string, string>} */
 const REASONS = { ...historyTexts.kinds, ...deskTexts.reasons, ...texts.reasons };
+
+/** @param {(string | undefined)[]} parts */
+const joined = parts => parts.filter(Boolean).join(' · ');
 
 /** @param {Booking} booking */
 function feeText({ state, kept, charges, dueAtCounter }) {
@@ -42,80 +46,60 @@ async function notice(id, what, why, money) {
     residentName,
   ];
   return {
-    what: what(name.filter(Boolean).join(' · ')),
-    why,
+    what: what(joined(name)),
+    why: joined([
+      why,
+      what === texts.cancelled
+        ? booking.cancellationReason && historyTexts.cancellationReasons[booking.cancellationReason]
+        : '',
+    ]),
     money: money ?? feeText(booking),
     link: `#/booking/${id}`,
   };
 }
 
-/**
- * Whether this device changed the booking: directly, through a series, or by closing its time.
- * @param {{bookingId: string, at: string, reason?: string}} data
- */
-const isOwnChange = ({ bookingId, at, reason }) =>
-  reason !== 'withdrawn' &&
-  [bookingId, '/booking-series/', '/facilities/', '/resources/'].some(part => isOwn(part, at));
-
 /** @type {(id: string) => Promise<import('../../types.js').BookingCorrections | undefined>} */
 const historyOf = id => findDetails(`/v1/bookings/${id}/corrections`);
 
-/**
- * Returns the entry that is nearest in time to its event, unless this keeper made it.
- * @template {{at: string, by?: string}} E
- * @param {E[] | undefined} entries
- * @param {string} time
- */
-function entryOfOthers(entries, time) {
-  const distance = (/** @type {E} */ { at }) => Math.abs(Date.parse(at) - Date.parse(time));
-  const entry = entries?.sort((a, b) => distance(a) - distance(b))[0];
-  return entry?.by === facilityState.keeperSubject ? undefined : entry;
+/** @param {FeedEvent} event */
+async function correctionNotice(event) {
+  const { bookingId, correctionId, reason } = event.data;
+  if (reason === 'available_again') return undefined;
+  const note = (await historyOf(bookingId))?.items.find(each => each.correctionId === correctionId)?.note;
+  return notice(bookingId, texts.corrected, joined([REASONS[reason], note, decidedBy(event)]));
 }
 
 /** @param {FeedEvent} event */
-async function correctionNotice({ data }) {
-  const entry = entryOfOthers(
-    (await historyOf(data.bookingId))?.items.filter(({ kind }) => kind === data.reason),
-    data.at,
-  );
-  return (
-    entry && notice(data.bookingId, texts.corrected, [REASONS[entry.kind], entry.note].filter(Boolean).join(' · '))
-  );
+async function refundNotice(event) {
+  const { bookingId, refundId, refunded, to } = event.data;
+  const refund = (await historyOf(bookingId))?.refunds.find(each => each.refundId === refundId);
+  const sum = formatMoney(refunded);
+  const cost = refund ? (refund.bearer === 'city' ? texts.cityBears : texts.facilityBears)(sum) : sum;
+  const why = joined([refund && REASONS[refund.reason], decidedBy(event)]);
+  return notice(bookingId, texts.refunded, why, `${cost} ${to === 'cash' ? texts.payCash : ''}`);
 }
 
-/** @param {FeedEvent} event */
-async function refundNotice({ data }) {
-  const refund = entryOfOthers(
-    (await historyOf(data.bookingId))?.refunds.filter(({ amount }) => amount.amount === data.refunded.amount),
-    data.at,
-  );
-  if (!refund) return undefined;
-  const cost = (refund.bearer === 'city' ? texts.cityBears : texts.facilityBears)(formatMoney(refund.amount));
-  return notice(
-    data.bookingId,
-    texts.refunded,
-    REASONS[refund.reason],
-    `${cost} ${refund.to === 'cash' ? texts.payCash : ''}`,
-  );
-}
+/** @type {(explain: Explainer) => Explainer} */
+const ifByOthers = explain => event => (event.actor === 'keeper' ? undefined : explain(event));
 
-watchNotices({
-  party: `facility:${facilityState.id}`,
-  account: `/v1/facility-accounts/facility:${facilityState.id}`,
-  ownWrites: /\/(bookings|booking-series|facilities|resources)\//,
-  postings: {
-    adjustment: ({ line, money }) =>
-      notice(line.reference, noticeTexts.adjusted, line.adjustmentReasons?.at(-1), money),
+/** @type {(what: (booking: string) => string, event: FeedEvent) => ReturnType<Explainer>} */
+const changeNotice = (what, event) =>
+  notice(
+    event.data.bookingId,
+    what,
+    joined([REASONS[event.data.reason] ?? texts.movedByResident, event.actor === 'operator' ? decidedBy(event) : '']),
+  );
+
+watchNotices(`facility:${facilityState.id}`, {
+  async 'account.booking_adjusted.v1'({ data }) {
+    const line = await findLine('/v1/facility-accounts', data);
+    return notice(data.bookingId, noticeTexts.adjusted, line?.adjustmentReasons?.at(-1), earningsChange(data));
   },
-  events: {
-    // Without a reason, the booking had not been confirmed.
-    'booking.cancelled.v1': ({ data }) =>
-      !data.reason || isOwnChange(data) ? undefined : notice(data.bookingId, texts.cancelled, REASONS[data.reason]),
-    'booking.changed.v1': ({ data }) =>
-      data.reason === 'move_refused' || isOwnChange(data)
-        ? undefined
-        : notice(data.bookingId, texts.moved, REASONS[data.reason] ?? texts.movedByResident),
-    'booking.corrected.v1': correctionNotice,
-    'booking.refunded.v1': refundNotice,
-  },
+  // Without a reason, the booking had not been confirmed.
+  'booking.cancelled.v1': ifByOthers(event => event.data.reason && changeNotice(texts.cancelled, event)),
+  'booking.changed.v1': ifByOthers(event =>
+    event.data.reason === 'move_refused' ? undefined : changeNotice(texts.moved, event),
+  ),
+  'booking.corrected.v1': ifByOthers(correctionNotice),
+  'booking.refunded.v1': ifByOthers(refundNotice),
 });

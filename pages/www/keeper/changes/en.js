@@ -8,8 +8,8 @@ export default {
   refunded: booking => `Refunded or waived: ${booking}`,
   reasons: {
     withdrawn: 'The resident cancelled it.',
-    cancelled_by_keeper: 'An operator or a colleague cancelled it.',
-    changed_by_keeper: 'An operator or a colleague changed the time.',
+    cancelled_by_keeper: 'Staff cancelled it.',
+    changed_by_keeper: 'Staff changed the time.',
     closed: 'Its time was closed or blocked.',
     unavailable: 'The item was not returned in time.',
     worker_absent: 'No worker arrived in time.',

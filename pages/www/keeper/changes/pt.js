@@ -9,8 +9,8 @@ export default {
   refunded: booking => `Reembolso ou dispensa: ${booking}`,
   reasons: {
     withdrawn: 'O morador cancelou-a.',
-    cancelled_by_keeper: 'Um operador ou um colega cancelou-a.',
-    changed_by_keeper: 'Um operador ou um colega alterou o horário.',
+    cancelled_by_keeper: 'A equipa cancelou-a.',
+    changed_by_keeper: 'A equipa alterou o horário.',
     closed: 'O horário foi fechado ou bloqueado.',
     unavailable: 'O artigo não foi devolvido a tempo.',
     worker_absent: 'Nenhum profissional chegou a tempo.',

@@ -6,8 +6,8 @@ export default {
   refunded: (/** @type {string} */ booking) => `已退款或减免：${booking}`,
   reasons: {
     withdrawn: '居民自行取消。',
-    cancelled_by_keeper: '由运营人员或同事取消。',
-    changed_by_keeper: '由运营人员或同事修改。',
+    cancelled_by_keeper: '由工作人员取消。',
+    changed_by_keeper: '由工作人员修改。',
     closed: '原时段已关闭或暂停预约。',
     unavailable: '物品未及时归还。',
     worker_absent: '服务人员未按时上门。',

@@ -1,5 +1,6 @@
 /// Says what someone else has changed, why, and what it means for the resident's money.
 import { refundReason } from '../../shared/booking-history/history.js';
+import { paidBack } from '../../shared/booking-history/paid-back.js';
 import { texts as historyTexts } from '../../shared/booking-history/texts.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { storeNameIn } from '../../shared/names.js';
@@ -66,13 +67,26 @@ function returnCost({ orderId }) {
 }
 
 /** @param {Data} data */
-function bookingRefund({ bookingId, refunded, to, at }) {
-  /** @type {Data[]} */
-  const refunds = cachedGet(`/v1/bookings/${bookingId}/corrections`)?.refunds ?? [];
-  // The event follows the provider's answer, which may come much later.
-  const found = refunds
-    .filter(each => each.amount.amount === refunded.amount && Date.parse(each.at) < Date.parse(at) + SAME_MOMENT_MS)
-    .pop();
+function bookingCancellation({ bookingId, reason }) {
+  /** @type {import('../../types.js').Booking | undefined} */
+  const booking = cachedGet(`/v1/bookings/${bookingId}`);
+  const why = booking?.cancellationReason;
+  const checkouts = booking?.payments?.some(each => each.checkout) && cachedGet(`/v1/bookings/${bookingId}/checkouts`);
+  return [
+    textIn(texts.cancellations, reason) ?? texts.cancellations.cancelled_by_keeper,
+    why === 'resident_asked'
+      ? texts.youAsked
+      : why !== 'other' && because(why && historyTexts.cancellationReasons[why]),
+    texts.noCharge,
+    ...paidBack(booking ? [booking] : [], checkouts || undefined),
+  ];
+}
+
+/** @param {Data} data */
+function bookingRefund({ bookingId, refundId, refunded, to }) {
+  const found = cachedGet(`/v1/bookings/${bookingId}/corrections`)?.refunds.find(
+    (/** @type {Data} */ each) => each.refundId === refundId,
+  );
   const sentence = to === 'cash' ? texts.cashFromKeeper : to === 'waived' ? moneyTexts.forgiven : texts.refunded;
   return [sentence(formatMoney(refunded)), because(found && refundReason(found.reason))];
 }
@@ -134,10 +148,7 @@ const SENTENCES = {
         ?.answer,
     ),
   ],
-  'booking.cancelled.v1': ({ reason }) => [
-    textIn(texts.cancellations, reason) ?? texts.cancellations.cancelled_by_keeper,
-    texts.free,
-  ],
+  'booking.cancelled.v1': bookingCancellation,
   'booking.refused.v1': ({ bookingId, reason }) => [
     texts.refused,
     ...refusalSentences({ ...cachedGet(`/v1/bookings/${bookingId}`)?.refused, reason }),

@@ -3,12 +3,12 @@ import { loadStored, saveStored } from '../offline.js';
 import { cachedGet } from '../shared/cache.js';
 import { me } from '../shared/frame.js';
 
-/** @typedef {{id: string, type: string, time: string, data: Record<string, any>}} Change */
+/** @typedef {{id: string, type: string, time: string, actor?: string, data: Record<string, any>}} Change */
 
 const always = () => true;
 const byOperator = (/** @type {Change['data']} */ data) => data.byOperator;
 
-/** @satisfies {Record<string, (data: Change['data']) => unknown>} whether someone else caused an event, by its type */
+/** @satisfies {Record<string, (data: Change['data'], actor?: string) => unknown>} whether someone else caused an event, by its type */
 const IS_BY_OTHERS = {
   'order.cancelled.v1': ({ actor, fault }) => (actor ?? fault) !== 'resident',
   'order.unfulfilled.v1': always,
@@ -16,8 +16,7 @@ const IS_BY_OTHERS = {
   'order.passed_on.v1': always,
   'order.postponed.v1': always,
   'order.refunded.v1': ({ byHand, refunded }) => !byHand && refunded.amount,
-  // Only the delivery's history names the actor: see `isOperatorsHandOver`.
-  'delivery.delivered.v1': always,
+  'delivery.delivered.v1': (_, actor) => actor === 'operator',
   'refund.due.v1': always,
   'claim.declined.v1': always,
   'booking.cancelled.v1': ({ reason }) => reason && reason !== 'withdrawn',
@@ -44,8 +43,6 @@ const IS_BY_OTHERS = {
 const PAGE_SIZE = 100;
 const STORED = 'read changes';
 const MAX_REMEMBERED = 1000;
-/** Each hand-over costs a request, so a new device checks only the latest ones. */
-const MAX_HAND_OVERS = 5;
 
 /** @returns {Change[]} oldest first; none for an agent, who may not read the feed */
 export function allChanges() {
@@ -58,7 +55,7 @@ export function allChanges() {
     events.push(...page.items);
     page = page.items.length === PAGE_SIZE && cachedGet(`${path}&cursor=${encodeURIComponent(page.nextCursor)}`);
   }
-  return events.filter(({ type, data }) => IS_BY_OTHERS[/** @type {ChangeType} */ (type)]?.(data));
+  return events.filter(({ type, data, actor }) => IS_BY_OTHERS[/** @type {ChangeType} */ (type)]?.(data, actor));
 }
 
 /**
@@ -69,34 +66,12 @@ export const recordOf = ({ data }) =>
   data.orderId ?? data.bookingId ?? data.pickupId ?? data.weighInId ?? data.waitingId;
 
 /** @param {Change} change */
-const isHandOver = ({ type }) => type === 'delivery.delivered.v1';
-
-/**
- * @param {Change} change
- * @returns {boolean | undefined} undefined until the delivery's history has loaded
- */
-export function isOperatorsHandOver(change) {
-  if (!isHandOver(change)) return false;
-  /** @type {{state: string, actor: string}[] | undefined} */
-  const steps = cachedGet(`/v1/deliveries/${change.data.deliveryId}/history`)?.changes;
-  return steps && steps.find(step => step.state === 'delivered')?.actor === 'operator';
-}
+export const isOperatorsHandOver = ({ type }) => type === 'delivery.delivered.v1';
 
 /** @param {string[]} ids */
 const storeAsRead = ids => saveStored(STORED, [...ids, ...(loadStored(STORED) ?? [])].slice(0, MAX_REMEMBERED));
 
 export function unreadChanges() {
-  const latest = allChanges().filter(isHandOver).slice(-MAX_HAND_OVERS);
-  return unreadEvents().filter(change => {
-    if (!latest.includes(change)) return !isHandOver(change);
-    const isByOperator = isOperatorsHandOver(change);
-    // An ordinary hand-over is checked only once.
-    if (isByOperator === false) storeAsRead([change.id]);
-    return isByOperator;
-  });
-}
-
-function unreadEvents() {
   const read = new Set(loadStored(STORED));
   return allChanges().filter(({ id }) => !read.has(id));
 }
@@ -106,7 +81,7 @@ function unreadEvents() {
  * @param {string} recordId
  */
 export function markRead(recordId) {
-  const ids = unreadEvents()
+  const ids = unreadChanges()
     .filter(change => recordOf(change) === recordId)
     .map(({ id }) => id);
   if (ids.length && !document.hidden) storeAsRead(ids);

@@ -9,6 +9,11 @@ export default {
   noChange: 'Your earnings do not change.',
   credited: sum => `${sum} is added to your balance.`,
   debited: sum => `${sum} is deducted from your balance.`,
+  decidedBy: {
+    operator: 'Decided by an operator.',
+    platform: 'Decided by the platform that sold it.',
+    system: 'Decided automatically, by the city’s rules.',
+  },
   adjusted: name => `${name}: an operator posted an adjustment`,
   refunded: name => `${name}: the customer got a refund`,
   compensated: name => `${name}: compensation`,

@@ -1,37 +1,24 @@
-/// Tells staff what someone else has changed: what happened, why, and what it means for their money. The sources are
-/// the party's event feed and statement. A notice stays on this device until it is read, or the user logs out.
-import { ApiError, now, requestJson, writes } from '../api.js';
-import { commonTexts } from '../i18n.js';
+/// Tells staff what someone else has changed: what happened, why, and what it means for their money. The source is
+/// the party's event feed. A notice stays on this device until it is read, or the user logs out.
+import { ApiError, now, requestJson } from '../api.js';
+import { commonTexts, formatMoney } from '../i18n.js';
 import { html, nothing, redraw, repeat } from '../render.js';
 import { loadStyles } from '../styles.js';
 import { onWake } from '../wake.js';
-import { readPostings } from './ledger.js';
 import { texts } from './texts.js';
 
 /** @typedef {{what: string, why?: string, money: string, link?: string}} Notice */
 /** @typedef {Notice | undefined | Promise<Notice | undefined>} Explanation undefined if the change needs no notice */
-/** @typedef {{id: string, type: string, sequence: number, time: string, data: any}} FeedEvent */
-/**
- * @typedef {object} Sources
- * @property {string} party
- * @property {Record<string, (event: FeedEvent) => Explanation>} events by type
- * @property {string} account the API path of the party's account
- * @property {Record<string, (posting: import('./ledger.js').Posting) => Explanation>} postings by the statement's code
- * @property {RegExp} ownWrites the requests that `isOwn` must remember
- */
+/** @typedef {{id: string, type: string, actor?: string, data: any}} FeedEvent earlier releases named no actor */
+/** @typedef {Record<string, (event: FeedEvent) => Explanation>} Explainers by the event's type */
 /**
  * @typedef {object} Stored
- * @property {(Notice & {id: string})[]} unread newest first
+ * @property {(Notice & {id: string, event?: FeedEvent, language?: string})[]} unread newest first
  * @property {string} position the query at which the feed continues
- * @property {import('./ledger.js').Position} [ledger]
  * @property {string} [state] the last value of `noticeState`
- * @property {{path: string, at: number}[]} writes
  */
 
-const EVENTS_POLL_MS = 10_000;
-const LEDGER_POLL_MS = 60_000;
-/** How far the time of a change can be from that of the response to the request that caused it. */
-const OWN_WITHIN_MS = 10_000;
+const POLL_MS = 10_000;
 const MAX_STORED = 100;
 
 await loadStyles(new URL('notices.css', import.meta.url));
@@ -52,16 +39,6 @@ function update(change) {
 }
 
 /**
- * Whether this device sent a request at about that time.
- * @param {string} pathPart
- * @param {string} time
- */
-export const isOwn = (pathPart, time) =>
-  Boolean(
-    stored()?.writes.some(({ path, at }) => path.includes(pathPart) && Math.abs(at - Date.parse(time)) < OWN_WITHIN_MS),
-  );
-
-/**
  * Loads a notice's details. A record that is gone must not hold up later notices.
  * @param {string} path
  */
@@ -71,25 +48,25 @@ export const findDetails = path =>
   });
 
 /**
- * Stores the notices together with the new position, so that a failure in between loses none.
- * @template {{id: string}} C
- * @param {C[]} changes
- * @param {(change: C) => Explanation} explain
- * @param {Partial<Stored>} position
+ * Loads the statement's line that an `account.*` event has changed. Events do not carry what staff have typed.
+ * @param {string} accounts the API path of the accounts
+ * @param {{party: string, day: string, orderId?: string, bookingId?: string}} data
  */
-async function addNotices(changes, explain, position) {
-  /** @type {Stored['unread']} */
-  const added = [];
-  for (const change of changes) {
-    const notice = await explain(change);
-    if (notice) added.unshift({ ...notice, id: change.id });
-  }
-  update(({ unread }) => ({
-    ...position,
-    unread: [...added.filter(({ id }) => !unread.some(each => each.id === id)), ...unread].slice(0, MAX_STORED),
-  }));
-  if (added.length) redraw();
+export async function findLine(accounts, { party, day, orderId, bookingId }) {
+  const path = `${accounts}/${party}/statement?from=${day}&to=${day}&limit=200${orderId ? `&orderId=${orderId}` : ''}`;
+  /** @type {import('../statement/types.js').Line[]} */
+  const lines = (await findDetails(path))?.lines ?? [];
+  return lines.find(line => orderId || line.reference === bookingId);
 }
+
+/** @param {import('../../types.js').Money} change of the party's earnings */
+export const earningsChange = ({ amount, currency }) =>
+  amount
+    ? (amount > 0 ? texts.credited : texts.debited)(formatMoney({ amount: Math.abs(amount), currency }))
+    : texts.noChange;
+
+/** @param {FeedEvent} event */
+export const decidedBy = ({ actor = '' }) => /** @type {Record<string, string>} */ (texts.decidedBy)[actor];
 
 /**
  * Adds a notice if a state that has no events differs from the last one on this device. It replaces the previous one.
@@ -97,26 +74,48 @@ async function addNotices(changes, explain, position) {
  * @param {Notice} [notice] omitted if this device caused the change
  */
 export function noticeState(state, notice) {
-  const before = stored()?.state;
-  if (state === before) return;
-  update(({ unread }) => ({
-    state,
-    unread: [...(before && notice ? [{ ...notice, id: 'state' }] : []), ...unread.filter(({ id }) => id !== 'state')],
-  }));
+  update(({ state: before, unread }) => {
+    const others = unread.filter(({ id }) => id !== 'state');
+    if (state === before) return { unread: unread.map(each => (each.id === 'state' ? { ...each, ...notice } : each)) };
+    return { state, unread: before && notice ? [{ ...notice, id: 'state' }, ...others] : others };
+  });
 }
 
-/** @param {Sources} sources */
-async function readEvents({ party, events }) {
-  const types = Object.keys(events)
-    .map(type => `types=${type}`)
-    .join('&');
+/** @type {(explainers: Explainers, event: FeedEvent) => Promise<Stored['unread']>} */
+async function explain(explainers, event) {
+  const notice = await explainers[event.type]?.(event);
+  return notice ? [{ ...notice, id: event.id, event, language: commonTexts.language }] : [];
+}
+
+/**
+ * Words the unread notices again after a switch of language.
+ * @param {Explainers} explainers
+ */
+async function translate(explainers) {
+  for (const { id, event, language } of stored()?.unread ?? []) {
+    if (!event || language === commonTexts.language) continue;
+    const [notice = { language: commonTexts.language }] = await explain(explainers, event);
+    update(({ unread }) => ({ unread: unread.map(each => (each.id === id ? { ...each, ...notice } : each)) }));
+    redraw();
+  }
+}
+
+/** @type {(party: string, explainers: Explainers) => Promise<void>} */
+async function readEvents(party, explainers) {
+  const path = `/v1/events?party=${party}&types=${Object.keys(explainers).join('&types=')}`;
   try {
     for (let hasMore = true; hasMore;) {
       /** @type {{items: FeedEvent[], nextCursor: string, more: boolean}} */
-      const page = await requestJson('GET', `/v1/events?party=${party}&${types}&${stored()?.position}`);
-      await addNotices(page.items, event => events[event.type]?.(event), {
+      const page = await requestJson('GET', `${path}&${stored()?.position}`);
+      /** @type {Stored['unread']} */
+      const added = [];
+      for (const event of page.items) added.unshift(...(await explain(explainers, event)));
+      // The notices are stored together with the new position, so that a failure in between loses none.
+      update(({ unread }) => ({
         position: `cursor=${encodeURIComponent(page.nextCursor)}`,
-      });
+        unread: [...added.filter(({ id }) => !unread.some(each => each.id === id)), ...unread].slice(0, MAX_STORED),
+      }));
+      if (added.length) redraw();
       hasMore = page.more;
     }
   } catch (failure) {
@@ -125,47 +124,29 @@ async function readEvents({ party, events }) {
   }
 }
 
-/** @param {Sources} sources */
-async function readLedger({ account, postings }) {
-  const { found, position } = await readPostings(account, Object.keys(postings), stored()?.ledger);
-  await addNotices(found, posting => postings[posting.code]?.(posting), { ledger: position });
-}
-
 /**
- * @param {() => Promise<void>} read
- * @param {number} intervalMs
+ * Starts to watch. A device gets the changes since the login, also those made while its page was closed.
+ * @param {string} party
+ * @param {Explainers} explainers
+ * @returns {() => unknown} reads the event feed at once
  */
-function poll(read, intervalMs) {
+export function watchNotices(party, explainers) {
+  // The demo's tour acts for the people in its frames, and explains each step itself.
+  if (globalThis.parent !== globalThis.self) return () => {};
+  storageKey = `kept notices ${party}`;
+  if (!stored()) localStorage.setItem(storageKey, JSON.stringify({ unread: [], position: fromNow() }));
   let isReading = false;
-  async function readOnce() {
+  async function read() {
     if (isReading || document.hidden || !stored()) return;
     isReading = true;
     // The next poll repeats a failed one, and the app shows a lost connection itself.
-    await read().catch(() => {});
+    await Promise.allSettled([translate(explainers), readEvents(party, explainers)]);
     isReading = false;
   }
-  setInterval(readOnce, intervalMs);
-  onWake(readOnce);
-  readOnce();
-  return readOnce;
-}
-
-/**
- * Starts to watch. A device gets the changes since the login, also those made while its page was closed.
- * @param {Sources} sources
- * @returns {() => unknown} reads the event feed at once
- */
-export function watchNotices(sources) {
-  // The demo's tour acts for the people in its frames, and explains each step itself.
-  if (globalThis.parent !== globalThis.self) return () => {};
-  storageKey = `kept notices ${sources.party}`;
-  if (!stored()) localStorage.setItem(storageKey, JSON.stringify({ unread: [], position: fromNow(), writes: [] }));
-  writes.onSuccess = path => {
-    if (sources.ownWrites.test(path))
-      update(before => ({ writes: [{ path, at: now() }, ...before.writes].slice(0, MAX_STORED) }));
-  };
-  poll(() => readLedger(sources), LEDGER_POLL_MS);
-  return poll(() => readEvents(sources), EVENTS_POLL_MS);
+  setInterval(read, POLL_MS);
+  onWake(read);
+  read();
+  return read;
 }
 
 /** @param {{id: string}[]} read */

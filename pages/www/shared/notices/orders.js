@@ -1,10 +1,7 @@
 /// The notices about an order that its store and its courier both get.
 import { formatMoney } from '../i18n.js';
-import { findDetails } from './notices.js';
+import { earningsChange, findLine } from './notices.js';
 import { texts } from './texts.js';
-
-/** @typedef {import('./notices.js').FeedEvent} FeedEvent */
-/** @typedef {import('./ledger.js').Posting} Posting */
 
 /** @param {number} [number] */
 export const orderName = number => (number ? `#${number}` : texts.anOrder);
@@ -14,16 +11,6 @@ export const orderName = number => (number ? `#${number}` : texts.anOrder);
  * @param {string} [code]
  */
 export const reasonText = (code = '') => /** @type {Record<string, string>} */ (texts.reasons)[code] ?? '';
-
-/**
- * Returns the kind of party that caused a delivery's event, such as `courier` or `operator`.
- * @param {FeedEvent} event
- */
-export async function actorOf({ data, sequence }) {
-  /** @type {{changes: {sequence: number, actor: string}[]} | undefined} */
-  const history = await findDetails(`/v1/deliveries/${data.deliveryId}/history`);
-  return history?.changes.find(change => change.sequence === sequence)?.actor.split(':')[0] ?? '';
-}
 
 /**
  * Explains a correction of a delivery. Only operators may read the reason that was typed.
@@ -36,16 +23,19 @@ export const correctionNotice = (order, { actor, from, collected }) => ({
   money: collected ? texts.paidBy[collected.method](formatMoney(collected.amount)) : texts.noChange,
 });
 
-/** @param {Posting} posting */
-export const adjustmentNotice = ({ line, money }) => ({
-  what: texts.adjusted(orderName(line.orderNumber)),
-  why: line.adjustmentReasons?.at(-1),
-  money,
-});
-
-/** @param {Posting} posting */
-export const compensationNotice = ({ line, money }) => ({
-  what: texts.compensated(orderName(line.orderNumber)),
-  why: texts.compensatedWhy,
-  money,
-});
+/**
+ * Explains a change of the party's share of an order.
+ * @param {import('./notices.js').FeedEvent} event
+ * @returns {Promise<import('./notices.js').Notice>}
+ */
+export async function shareNotice({ data }) {
+  const line = await findLine('/v1/accounts', data);
+  const order = orderName(line?.orderNumber);
+  const money = earningsChange(data);
+  if (data.kind === 'adjustment') return { what: texts.adjusted(order), why: line?.adjustmentReasons?.at(-1), money };
+  return {
+    what: (data.kind === 'refund' ? texts.refunded : texts.compensated)(order),
+    why: texts.compensatedWhy,
+    money,
+  };
+}

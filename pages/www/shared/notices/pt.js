@@ -10,6 +10,11 @@ export default {
   noChange: 'Os seus ganhos não mudam.',
   credited: sum => `O seu saldo aumenta ${sum}.`,
   debited: sum => `O seu saldo diminui ${sum}.`,
+  decidedBy: {
+    operator: 'Decisão de um operador.',
+    platform: 'Decisão da plataforma que fez a venda.',
+    system: 'Decisão automática, segundo as regras da cidade.',
+  },
   adjusted: name => `${name}: um operador lançou um acerto`,
   refunded: name => `${name}: o cliente foi reembolsado`,
   compensated: name => `${name}: indemnização`,

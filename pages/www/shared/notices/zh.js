@@ -7,6 +7,11 @@ export default {
   noChange: '您的收入不变。',
   credited: (/** @type {string} */ sum) => `您的余额增加 ${sum}。`,
   debited: (/** @type {string} */ sum) => `您的余额扣减 ${sum}。`,
+  decidedBy: {
+    operator: '由运营人员决定。',
+    platform: '由销售平台决定。',
+    system: '按城市规则自动处理。',
+  },
   adjusted: (/** @type {string} */ name) => `${name}：运营人员做了调账`,
   refunded: (/** @type {string} */ name) => `${name}：已向顾客退款`,
   compensated: (/** @type {string} */ name) => `${name}：赔偿`,

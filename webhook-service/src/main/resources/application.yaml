@@ -104,6 +104,8 @@ yike:
       - circle.graded.v1
       - application.decided.v1
       - claim.declined.v1
+      - account.order_adjusted.v1
+      - account.booking_adjusted.v1
       - refund.due.v1
       - wish.answered.v1
   security:

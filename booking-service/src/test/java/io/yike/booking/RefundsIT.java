@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// Tests refunds, waivers and adjustments, in the ledger, at the provider and in the events that notify the resident.
 class RefundsIT extends AtTheDesk {
@@ -46,6 +47,9 @@ class RefundsIT extends AtTheDesk {
         awaitLedger(id, "facility booking_fee 2000", "facility refund -2000");
         assertThat(PROVIDER.effects("tok_good_" + id))
                 .containsSubsequence("captures 2000", "refunds 500", "refunds 1500");
+        JsonNode event = awaitNotice(id, "refunded", "refunded/amount", "500");
+        assertThat(event.path("actor").asString()).isEqualTo("keeper");
+        assertThat(event.at("/data/refundId").asString()).isEqualTo(first.text("/refundId"));
         awaitNotice(id, "refunded", "refunded/amount", "1500");
         assertThat(asAnn.get(path(id)).text("/payments/0/taken/amount")).isEqualTo("2000");
         assertThat(asAnn.get(path(id)).text("/payments/0/refunded/amount")).isEqualTo("2000");
@@ -54,6 +58,38 @@ class RefundsIT extends AtTheDesk {
         for (String step : List.of("/refund-previews", "/refunds")) {
             assertThat(keeper.post(path(id) + step, ALL).code()).isEqualTo("nothing_to_refund");
         }
+    }
+
+    @Test
+    void aCancellationHasTheKeepersReasonAndNamesWhoActed() {
+        UUID byKeeper = paid(ann, 0, 2, drills(1));
+        UUID byResident = paid(ann, 3, 5, drills(1));
+        UUID byDeadline = paid(bob, 0, 2, drills(1));
+        Map<String, String> reason = Map.of("reason", "not_usable");
+
+        ok(keeper.post(path(byKeeper) + "/cancel", reason));
+        ok(asAnn.post(path(byResident) + "/cancel", reason));
+        at(2);
+
+        assertThat(asAnn.get(path(byKeeper)).text("/cancellationReason")).isEqualTo("not_usable");
+        assertThat(asAnn.get(path(byResident)).json().has("cancellationReason")).isFalse();
+        assertThat(List.of(
+                        events.await("booking.cancelled.v1", byKeeper),
+                        events.await("booking.cancelled.v1", byResident),
+                        events.await("booking.no_show.v1", byDeadline)))
+                .extracting(event -> event.path("actor").asString())
+                .containsExactly("keeper", "resident", "system");
+    }
+
+    @Test
+    void promisesNoRefundForAHoldThatIsNotPaid() {
+        String held = ok(asAnn.post("/v1/bookings", TestFacility.booking(hours(0), hours(2), drills(1))))
+                .text("/bookingId");
+
+        ApiResponse terms = asAnn.get("/v1/bookings/" + held + "/cancellation-terms");
+
+        assertThat(List.of(terms.text("/refund/amount"), terms.text("/deposit/amount")))
+                .containsOnly("0");
     }
 
     @Test
@@ -213,7 +249,11 @@ class RefundsIT extends AtTheDesk {
         assertThat(operator.get(unknown).status()).isEqualTo(404);
         assertThat(operator.post(unknown, to.apply("facility:" + facility.id)).status())
                 .isEqualTo(404);
-        ok(operator.post(path(id) + "/adjustments", to.apply("facility:" + facility.id)));
+        ApiResponse posted = ok(operator.post(path(id) + "/adjustments", to.apply("facility:" + facility.id)));
+
+        JsonNode event = events.await("account.booking_adjusted.v1", posted.text("/adjustmentId"));
+        assertThat(event.at("/data/party").asString()).isEqualTo("facility:" + facility.id);
+        assertThat(event.at("/data/amount").asLong()).isEqualTo(400);
 
         awaitLedger(
                 id,

@@ -70,6 +70,7 @@ class EventSchemasTest {
                         type.contains(".offered") ? "offerId" : type.contains(".retimed") ? "estimateId" : "deliveryId";
                     case "booking" -> type.contains(".waiting_") ? "waitingId" : "bookingId";
                     case "application" -> "applicationId";
+                    case "account" -> "journalId";
                     case "claim" -> "claimId";
                     case "cell" -> "holdId";
                     case "medicine" -> "dispensingId";

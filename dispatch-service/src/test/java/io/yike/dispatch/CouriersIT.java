@@ -167,6 +167,7 @@ class CouriersIT extends Journey {
 
         JsonNode unassigned = events.await("delivery.unassigned.v1", deliveryId);
         assertThat(unassigned.at("/data/reason").asString()).isEqualTo("courier_silent");
+        assertThat(unassigned.path("actor").asString()).isEqualTo("system");
         UUID other = town.onShift();
         town.assign(deliveryId, other);
         JsonNode reassigned = events.await(

@@ -2,9 +2,11 @@ package io.yike.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.security.Actors;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.Tokens;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,19 @@ class StopDeliveryIT extends Journey {
                         .at("/data/fault")
                         .asString())
                 .isEqualTo("resident");
+        assertThat(List.of("delivery.assigned.v1", "delivery.cancelled.v1"))
+                .extracting(type -> events.await(type, deliveryId).path("actor").asString())
+                .containsExactly("courier", "resident");
+    }
+
+    @Test
+    void anEventHasTheActorOfTheOneThatCausedItOrNone() {
+        UUID orderId = UUID.randomUUID();
+        sender.send(UUID.randomUUID(), "/order-service", "order.accepted.v1", orderId, 1, town.acceptance(orderId), "store");
+
+        assertThat(List.of(town.created(orderId), town.accepted()))
+                .extracting(id -> events.await("delivery.created.v1", id).path("actor").asString("unknown"))
+                .containsExactly("store", "unknown");
     }
 
     @Test
@@ -86,7 +101,7 @@ class StopDeliveryIT extends Journey {
     }
 
     private ApiResponse stop(UUID orderId, Map<String, Object> request) {
-        return api.as(Tokens.service()).put("/v1/delivery-stops/" + orderId, request);
+        return api.as(Tokens.service()).withHeader(Actors.HEADER, "resident").put("/v1/delivery-stops/" + orderId, request);
     }
 
     private ApiResponse handOver(UUID courierId, UUID deliveryId, String code) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.Tokens;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,7 @@ class AdjustmentsIT extends MoneyJourney {
             assertThat(line.at("/amounts/adjustment").asLong()).isEqualTo(amount);
             assertThat(fen(line, "earned")).isEqualTo(fen(line, "net"));
             assertThat(line.at("/adjustmentReasons/0").asString()).isEqualTo(REASON);
+            assertThat(awaitShare(orderId, party)).isEqualTo("adjustment of %d by operator", amount);
         });
         assertThat(line(platformParty, orderId).has("adjustmentReasons")).isFalse();
         JsonNode posting = posting(posted.text("/adjustmentId"));
@@ -46,6 +48,31 @@ class AdjustmentsIT extends MoneyJourney {
         assertThat(list.path("items")).containsExactly(posted.json());
         assertThat(list.path("parties").valueStream().map(JsonNode::asString))
                 .containsExactlyInAnyOrder(SHOP, fleetParty, platformParty, "city");
+    }
+
+    @Test
+    void publishesARefundToItsBearerWithTheRoleThatGrantedIt() {
+        UUID orderId = handedOver(ready(delivery()), fleetId, 300, 0);
+        long before = shares(orderId).getOrDefault(SHOP, 0L);
+
+        api.as(store).post("/v1/orders/" + orderId + "/refunds", Map.of("reason", "item_damaged", "lines", List.of(1)));
+
+        String event = awaitShare(orderId, SHOP);
+        long change = shares(orderId).getOrDefault(SHOP, 0L) - before;
+        assertThat(change).isNegative();
+        assertThat(event).isEqualTo("refund of %d by store", change);
+        assertThat(published.await("order.refunded.v1", orderId).path("actor").asString())
+                .isEqualTo("store");
+    }
+
+    private String awaitShare(UUID orderId, String party) {
+        JsonNode event = published.await(
+                "account.order_adjusted.v1",
+                (JsonNode each) -> each.toString().contains(orderId.toString())
+                        && each.at("/data/party").asString().equals(party));
+        return event.at("/data/kind").asString() + " of "
+                + event.at("/data/amount").asLong() + " by "
+                + event.path("actor").asString();
     }
 
     @Test

@@ -26,6 +26,9 @@ class NoticesPageTest extends PageTest {
     private Page page;
     private String account = "";
 
+    /// The actor of the next events; empty as in an earlier release.
+    private String actor = "";
+
     /// The fields that name the subject of each event.
     private String subject = "";
 
@@ -85,13 +88,16 @@ class NoticesPageTest extends PageTest {
     @Test
     void aCourierReadsEachCorrectionButNotTheirOwnSteps() {
         openAsCourier();
+        actor = "courier";
         publish("delivery.corrected", "'from': 'picked_up', 'to': 'at_pickup', 'actor': 'carrier'");
-        actedBy("courier:" + FakeCourier.ID);
+        publish("delivery.delivered", "'proof': 'recipient_code'");
+        publish("delivery.unassigned", "'reason': 'courier_withdrew'");
+        actor = "";
         publish("delivery.delivered", "'proof': 'recipient_code'");
         publish("delivery.unassigned", "'reason': 'courier_silent'");
         reads("#12 goes to another courier", "out of contact", "No pay");
 
-        actedBy("operator");
+        actor = "operator";
         publish("delivery.corrected", "'from': 'picked_up', 'to': 'at_pickup', 'actor': 'operator'");
         reads("corrected by an operator", "The pickup was recorded by mistake", "do not change");
         String cash = "'collected': {'method': 'cash', 'amount': " + yuan(1240) + "}";
@@ -105,19 +111,26 @@ class NoticesPageTest extends PageTest {
         reads("has ended", "as lost", "not paid");
         publish("delivery.delivered", cash + ", 'courierPay': " + yuan(850));
         reads("was delivered", "Someone else recorded", "¥8.50", "¥12.40 in cash");
-        post("'orderId': 'o', 'orderNumber': 12", "'compensation': -3000");
+        adjust("'kind': 'compensation', 'amount': -3000", "'orderNumber': 12");
         reads("#12: compensation", "party at fault", "¥30.00 is deducted");
-        post("'orderId': 'o', 'adjustmentReasons': ['Icy road']", "'compensation': -3000, 'adjustment': 3000");
+        adjust("'kind': 'adjustment', 'amount': 3000", "'adjustmentReasons': ['Icy road']");
         reads("adjustment", "Icy road", "¥30.00 is added");
     }
 
     @Test
     void aClerkReadsEachCorrection() {
         subject = "'orderId': '" + FakeCourier.ORDER + "'";
-        api.stub("GET /v1/orders/" + FakeCourier.ORDER, "{'number': 7}");
-        api.stub("GET /v1/orders/o/money", "{'refunds': [{'cause': 'refund', 'reason': 'item_damaged'}]}");
+        String order = "GET /v1/orders/" + FakeCourier.ORDER;
+        api.stub(order, "{'number': 7, 'lines': [{'line': 1, 'name': 'Milk'}, {'line': 2, 'name': 'Eggs'}]}");
+        api.stub(order + "/money", """
+                {'refunds': [{'refundId': '%s', 'reason': 'item_damaged', 'lines': [2]},
+                             {'reason': 'item_missing', 'lines': [1]}]}""".formatted(DELIVERY));
         open("/store/", "/v1/accounts/store:" + FakeStore.ID);
 
+        actor = "store";
+        publish("order.changed_to_pickup", "'total': " + yuan(1000));
+        adjust("'kind': 'refund', 'amount': -100", "'orderNumber': 7");
+        actor = "resident";
         publish("order.changed_to_pickup", "'total': " + yuan(3000));
         reads("#7 is now a pickup", "will collect it", "¥30.00");
         subject += ", 'deliveryId': '" + DELIVERY + "'";
@@ -129,13 +142,22 @@ class NoticesPageTest extends PageTest {
         publish("delivery.returning", "'reason': 'recipient_unreachable'");
         publish("delivery.delivered", "'proof': 'recipient_code'");
         reads("#7 was delivered", "not coming back", "paid as usual");
-        actedBy("operator");
+        actor = "operator";
         publish("delivery.delivered", "'handledBy': 'store'");
         reads("#7 was delivered", "Someone else recorded", "paid as usual");
-        post("'orderId': 'o', 'orderNumber': 7", "'refund': -790");
-        reads("#7: the customer got a refund", "Item damaged", "¥7.90 is deducted");
-        post("'orderId': 'o', 'adjustmentReasons': ['Our mistake']", "'refund': -790, 'adjustment': 500");
+        adjust("'kind': 'adjustment', 'amount': 500", "'adjustmentReasons': ['Our mistake']");
         reads("adjustment", "Our mistake", "¥5.00 is added");
+        adjust("'kind': 'refund', 'amount': -790, 'refundId': '" + DELIVERY + "'", "'orderNumber': 7");
+        page.reload();
+        assertThat(notices()).containsText("#7: the customer got a refund");
+        assertThat(notices()).containsText("Eggs · Item damaged · Decided by an operator");
+        assertThat(notices()).containsText("¥7.90 is deducted");
+
+        page.evaluate("document.cookie = 'YIKE_LANG=zh; path=/'");
+        page.reload();
+
+        assertThat(notices()).containsText("#7：已向顾客退款");
+        assertThat(notices()).containsText("由运营人员决定");
     }
 
     @Test
@@ -165,29 +187,28 @@ class NoticesPageTest extends PageTest {
         String booking = FakeFacility.booking("kitchen", "confirmed", 11, 13, "'charges': {'fee': " + yuan(3000) + "},")
                 .replace("kitchen-b", id);
         api.stub("GET " + path, booking);
-        api.stub("POST " + path + "/cancel", booking);
         api.stub("GET " + path + "/corrections", """
-                {'items': [{'kind': 'revived', 'by': 'facility'}, {'kind': 'hand_out_undone', 'by': 'op', 'note': 'Wrong Ana'}],
-                 'refunds': [{'amount': %s, 'reason': 'not_usable', 'bearer': 'facility', 'to': 'cash', 'by': 'op'}]}
-                """.formatted(yuan(500)));
-        open("/keeper/#/booking/" + id, "/v1/facility-accounts/facility:f");
-        press(page, "Cancel booking");
-        press(page, "Yes, cancel it");
-        assertThat(page.locator("dialog")).hasCount(0);
-        Object cancelledAt = page.evaluate(
-                "new Date(JSON.parse(localStorage['kept notices facility:f']).writes[0].at).toISOString()");
+                {'items': [{'kind': 'hand_out_undone', 'note': 'Mine'},
+                           {'correctionId': '%2$s', 'kind': 'hand_out_undone', 'note': 'Wrong Ana'}],
+                 'refunds': [{'refundId': '%2$s', 'amount': %1$s, 'reason': 'not_usable', 'bearer': 'facility', 'to': 'cash'}]}
+                """.formatted(yuan(500), DELIVERY));
+        open("/keeper/", "/v1/facility-accounts/facility:f");
 
-        publish("booking.cancelled", "'reason': 'cancelled_by_keeper', 'at': '" + cancelledAt + "'");
+        actor = "keeper";
+        publish("booking.cancelled", "'reason': 'cancelled_by_keeper'");
         publish("booking.corrected", "'reason': 'revived'");
-        publish("booking.corrected", "'reason': 'hand_out_undone'");
+        actor = "operator";
+        publish("booking.corrected", "'reason': 'hand_out_undone', 'correctionId': '" + DELIVERY + "'");
         reads("Corrected: Shared kitchen", "Wrong Ana", "The fee is ¥30.00");
         publish("booking.changed", "'reason': 'changed_by_keeper'");
-        reads("New time", "11:00–13:00", "An operator or a colleague", "¥30.00");
-        publish("booking.refunded", "'refunded': " + yuan(500));
+        reads("New time", "11:00–13:00", "Decided by an operator", "¥30.00");
+        publish("booking.refunded", "'to': 'cash', 'refundId': '" + DELIVERY + "', 'refunded': " + yuan(500));
         reads("Refunded", "could not be used", "The facility bears ¥5.00", "Pay it back in cash");
-        post("'reference': '" + id + "', 'adjustmentReasons': ['Cleaning']", "'adjustment': 1200");
+        post("'reference': '" + id + "', 'adjustmentReasons': ['Cleaning']", "");
+        publish("account.booking_adjusted", "'party': 'facility:f', 'amount': 1200");
         reads("adjustment", "Cleaning", "¥12.00 is added");
         api.stub("GET " + path, FakeFacility.booking("kitchen", "cancelled", 11, 13, "'kept': " + yuan(1500) + ","));
+        actor = "";
         publish("booking.cancelled", "'reason': 'withdrawn'");
         reads("Cancelled: Shared kitchen", "The resident cancelled", "keeps ¥15.00");
 
@@ -207,13 +228,13 @@ class NoticesPageTest extends PageTest {
         open("/courier/", "/v1/accounts/courier:" + FakeCourier.ID);
     }
 
-    /// Opens an app, and waits until it has read its empty statement.
+    /// Opens an app, and waits until it has read its empty feed.
     private void open(String path, String ownAccount) {
         account = ownAccount;
         post("'kind': 'completion'", "");
         page = browsers.open(platform.uri() + path, 390, "en-GB");
         page.waitForCondition(
-                () -> (boolean) page.evaluate("Object.values(localStorage).some(text => text.includes('ledger'))"));
+                () -> (boolean) page.evaluate("Object.values(localStorage).some(text => text.includes('cursor='))"));
     }
 
     private static String secondTrip() {
@@ -221,18 +242,19 @@ class NoticesPageTest extends PageTest {
                 .formatted(DELIVERY, Instant.now());
     }
 
-    private void actedBy(String actor) {
-        api.stub(
-                "GET /v1/deliveries/" + DELIVERY + "/history",
-                "{'changes': [{'sequence': 1, 'actor': '" + actor + "'}]}");
-    }
-
     private void publish(String type, String fields) {
         ObjectNode event = FakeEvents.event(type + ".v1").put("sequence", 1);
         event.withObjectProperty("data")
                 .remove(List.of("courierPay", "collected"))
                 .setAll((ObjectNode) json("{" + subject + ", " + fields + "}"));
-        feed.add(event);
+        feed.add(actor.isEmpty() ? event : event.put("actor", actor));
+    }
+
+    /// Changes the party's share of an order.
+    private void adjust(String fields, String line) {
+        post("'orderId': 'o', " + line, "");
+        subject = "'orderId': '" + FakeCourier.ORDER + "'";
+        publish("account.order_adjusted", "'party': '" + account.replace("/v1/accounts/", "") + "', " + fields);
     }
 
     /// Makes this the statement's only line.

@@ -51,7 +51,7 @@ class ResidentChangesPageTest extends PageTest {
               Staff changed the time. Before it starts, you can cancel for free.
             booking.corrected 'reason': 'cut_short'
               Ended early by staff. Reason: <b>Gas</b> leak.
-            booking.refunded 'refunded': ¥2000, 'to': 'cash'
+            booking.refunded 'refundId': '01937f3c-6f4e-7a10-8f6b-0f0f3d1c2901', 'refunded': ¥2000, 'to': 'cash'
               The keeper pays you ¥20.00 back in cash. Reason: The room could not be used.
             booking.charged 'purpose': 'deposit', 'charged': ¥3000
               The keeper kept ¥30.00 of your deposit. Reason: Burnt pan.
@@ -100,7 +100,7 @@ class ResidentChangesPageTest extends PageTest {
         stub(BOOKING, booking("kitchen", "cancelled", 9, 10, "'kept': ¥1500,"));
         stub(BOOKING + "/corrections", """
                 {'items': [{'kind': 'cut_short', 'note': '<b>Gas</b> leak', 'at': '%1$s'}],
-                 'refunds': [{'amount': ¥2000, 'reason': 'not_usable', 'at': '%1$s'}]}""".formatted(AT));
+                 'refunds': [{'refundId': '%2$s', 'amount': ¥2000, 'reason': 'not_usable'}]}""".formatted(AT, ID));
         stub(BOOKING + "/damages", "{'items': [{'description': 'Burnt pan', 'kept': ¥3000}]}");
         stub(
                 "/v1/pickups/" + ID,
@@ -198,16 +198,28 @@ class ResidentChangesPageTest extends PageTest {
     }
 
     @Test
+    void aKeepersCancellationHasItsReasonAndSaysWhatGoesBackWhere() {
+        stub(BOOKING, booking("kitchen", "cancelled", 9, 10, """
+                'cancellationReason': 'not_usable', 'payments': [
+                 {'purpose': 'fee', 'method': 'provider', 'checkout': true, 'state': 'released', 'neverPaid': true, 'amount': ¥1500},
+                 {'purpose': 'fee', 'method': 'provider', 'checkout': true, 'state': 'releasing', 'amount': ¥1500},
+                 {'purpose': 'deposit', 'method': 'provider', 'checkout': true, 'state': 'released', 'amount': ¥5000},
+                 {'purpose': 'fee', 'method': 'cash', 'state': 'released', 'amount': ¥750}],"""));
+        stub(BOOKING + "/checkouts", "{'items': [{'way': 'wechat_h5', 'state': 'closed'}, {'way': 'alipay_wap', 'state': 'paid'}]}");
+        publish("booking.cancelled 'reason': 'cancelled_by_keeper'");
+
+        assertThat(open("order/").locator(".notice p"))
+                .containsText("Reason: The room or item cannot be used. You pay nothing. ¥65.00 goes back to Alipay."
+                        + " The keeper pays ¥7.50 back in cash.");
+    }
+
+    @Test
     void onlyAHandOverThatAnOperatorRecordedHasANotice() {
-        stub("/v1/deliveries/" + ID + "/history", "{'changes': [{'state': 'delivered', 'actor': 'operator'}]}");
-        stub(
-                "/v1/deliveries/" + FakeCourier.DELIVERY + "/history",
-                "{'changes': [{'state': 'delivered', 'actor': 'courier:c'}, {'state': 'delivered', 'actor': 'operator'}]}");
         publish("delivery.delivered 'deliveryId': '" + FakeCourier.DELIVERY + "'");
+        events.getLast().put("actor", "courier");
         publish("delivery.delivered");
+        events.getLast().put("actor", "operator");
         Page phone = open("");
-        phone.waitForCondition(
-                () -> (boolean) phone.evaluate("Object.keys(localStorage).some(key => key.includes('read changes'))"));
         assertThat(phone.locator(".notice p")).containsText("staff recorded the hand-over");
 
         phone.getByText("Details").click();

@@ -6,6 +6,7 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.Tokens;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -35,6 +36,24 @@ class FacilitiesAndCrewsIT extends WebhookTestBase {
         assertThat(events)
                 .allSatisfy(event -> assertThat(event.at("/data/facilityId").asString())
                         .isEqualTo(scenario.facilityId().toString()));
+    }
+
+    @Test
+    void publishesAnAdjustmentToItsPartyAloneAndNamesTheActorIfItIsKnown() {
+        String type = "account.booking_adjusted.v1";
+        var data = scenario.data(type).put("party", "facility:" + scenario.facilityId());
+        sender.send(UUID.randomUUID(), "/booking-service", type, UUID.randomUUID(), 1, data, "operator");
+        publish(scenario, "booking.cancelled.v1");
+
+        List<JsonNode> events = awaitFeed(keeper, 2);
+
+        assertThat(events)
+                .extracting(event -> event.path("type").asString() + " by "
+                        + event.path("actor").asString("unknown"))
+                .containsExactlyInAnyOrder(type + " by operator", "booking.cancelled.v1 by unknown");
+        assertThat(events).extracting(event -> event.path("data").toString()).contains(data.toString());
+        assertThat(awaitFeed(Tokens.caller(Role.RESIDENT, "resident:" + scenario.residentId()), 1))
+                .hasSize(1);
     }
 
     @Test

@@ -84,6 +84,9 @@ record Scenario(
                 data.remove(name);
             }
         });
+        if (type.equals("account.order_adjusted.v1")) {
+            data.put("party", "platform:" + platformId);
+        }
         if (type.equals("order.placed.v1")
                 || type.equals("order.accepted.v1")
                 || type.startsWith("booking.")
@@ -118,6 +121,7 @@ record Scenario(
     static String source(String type) {
         return switch (type.substring(0, type.indexOf('.'))) {
             case "order", "round", "claim", "refund" -> "/order-service";
+            case "account" -> example(type).path("source").asString();
             case "store" -> "/store-service";
             case "delivery" -> "/dispatch-service";
             case "booking", "medicine", "cell" -> "/booking-service";

@@ -42,6 +42,7 @@ public class RefundParts {
     /// @param id also the refund's id at the provider
     /// @param paymentId null for a waiver
     /// @param pieces the number of booked units whose fee it refunds in full
+    /// @param actorRole the role that granted it, for its event; null in a refund of an earlier release
     public record RefundPart(
             UUID id,
             UUID refundId,
@@ -55,6 +56,7 @@ public class RefundParts {
             Bearer bearer,
             Status status,
             String actor,
+            @Nullable String actorRole,
             Instant at) {}
 
     /// A whole refund.
@@ -101,9 +103,9 @@ public class RefundParts {
     public void add(RefundPart part) {
         jdbc.sql("""
                         insert into refund_part (id, refund_id, booking_id, payment_id, purpose, way, amount, currency, pieces,
-                            reason, bearer, status, actor, at)
+                            reason, bearer, status, actor, actor_role, at)
                         values (:id, :refundId, :bookingId, :paymentId::uuid, :purpose, :way, :amount, :currency, :pieces,
-                            :reason, :bearer, :status, :actor, :at)
+                            :reason, :bearer, :status, :actor, :actorRole, :at)
                         """)
                 .param("id", part.id())
                 .param("refundId", part.refundId())
@@ -118,6 +120,7 @@ public class RefundParts {
                 .param("bearer", WireValues.wireValue(part.bearer()))
                 .param("status", WireValues.wireValue(part.status()))
                 .param("actor", part.actor())
+                .param("actorRole", part.actorRole())
                 .param("at", Row.utc(part.at()))
                 .update();
     }
@@ -179,6 +182,7 @@ public class RefundParts {
                 WireValues.constant(Bearer.class, row.text("bearer")),
                 WireValues.constant(Status.class, row.text("status")),
                 row.text("actor"),
+                row.findText("actor_role").orElse(null),
                 row.instant("at"));
     }
 }

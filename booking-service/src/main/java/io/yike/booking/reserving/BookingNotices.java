@@ -5,6 +5,7 @@ import io.yike.booking.payments.Purpose;
 import io.yike.booking.payments.RefundParts;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingEvent;
+import io.yike.contracts.event.AccountBookingAdjusted;
 import io.yike.contracts.event.BookingCharged;
 import io.yike.contracts.event.BookingCodeNotSent;
 import io.yike.contracts.event.BookingCorrected;
@@ -14,8 +15,10 @@ import io.yike.contracts.event.BookingRefunded;
 import io.yike.contracts.event.BookingWorkerDeparted;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
+import io.yike.payments.ledger.Journal;
 import java.time.Clock;
 import java.util.Objects;
 import java.util.UUID;
@@ -37,7 +40,7 @@ public class BookingNotices {
         this.clock = clock;
     }
 
-    void publishCorrected(UUID bookingId, BookingCorrected.Reason reason) {
+    void publishCorrected(UUID bookingId, BookingCorrected.Reason reason, @Nullable UUID correctionId) {
         Booking booking = bookings.incrementVersion(bookingId);
         outbox.append(new OutgoingEvent(
                 BookingCorrected.TYPE,
@@ -51,10 +54,12 @@ public class BookingNotices {
                                 booking.span().start(),
                                 booking.span().end(),
                                 reason)
+                        .correctionId(correctionId)
                         .visit(booking.isVisit() ? true : null)));
     }
 
-    void publishRefunded(UUID bookingId, Money refunded, RefundParts.Way way) {
+    void publishRefunded(UUID bookingId, RefundParts.BookingRefund refund) {
+        RefundParts.RefundPart first = refund.parts().getFirst();
         Booking booking = bookings.incrementVersion(bookingId);
         outbox.append(new OutgoingEvent(
                 BookingRefunded.TYPE,
@@ -65,8 +70,28 @@ public class BookingNotices {
                         booking.facilityId(),
                         booking.residentId(),
                         clock.instant(),
-                        BookingEvents.money(refunded.amount(), refunded.currency()),
-                        BookingRefunded.To.valueOf(way.name()))));
+                        BookingEvents.money(refund.amount().amount(), refund.amount().currency()),
+                        BookingRefunded.To.valueOf(refund.way().name())).refundId(first.refundId()),
+                first.actorRole()));
+    }
+
+    /// Publishes an operator's adjustment to the facility. Its subject is the journal, so the version stays.
+    public void publishAdjusted(Booking booking, Journal journal) {
+        String party = PlanRefund.account(booking, RefundParts.Bearer.FACILITY);
+        journal.entries().stream()
+                .filter(entry -> entry.party().equals(party))
+                .forEach(entry -> outbox.append(new OutgoingEvent(
+                        AccountBookingAdjusted.TYPE,
+                        journal.id().toString(),
+                        1,
+                        new AccountBookingAdjusted(
+                                journal.id(),
+                                party,
+                                booking.id(),
+                                entry.amount().amount(),
+                                entry.amount().currency(),
+                                journal.day().toString()),
+                        Role.OPERATOR.claim())));
     }
 
     void publishDueSoon(UUID bookingId) {

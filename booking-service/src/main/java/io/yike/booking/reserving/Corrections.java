@@ -60,13 +60,14 @@ public class Corrections {
     /// @param booking as it was before the correction
     public void add(
             Booking booking, CorrectionKind kind, String actor, @Nullable String note, @Nullable UUID otherBookingId) {
+        UUID id = ids.next();
         jdbc.sql("""
                         insert into booking_correction (id, booking_id, kind, note, other_booking_id, former_start, as_booked,
                             actor, at)
                         values (:id, :bookingId, :kind, :note, :otherId::uuid, :formerStart::timestamptz, :asBooked::jsonb,
                             :actor, :at)
                         """)
-                .param("id", ids.next())
+                .param("id", id)
                 .param("bookingId", booking.id())
                 .param("kind", WireValues.wireValue(kind))
                 .param("note", note)
@@ -84,7 +85,7 @@ public class Corrections {
                 .update();
         // The booking that is continued announces the correction.
         if (kind != CorrectionKind.CONTINUES) {
-            notices.publishCorrected(booking.id(), BookingCorrected.Reason.valueOf(kind.name()));
+            notices.publishCorrected(booking.id(), BookingCorrected.Reason.valueOf(kind.name()), id);
         }
     }
 

@@ -83,7 +83,7 @@ public class EndDelays {
                 served.stream().filter(claim -> !unchanged.contains(claim)).toList());
         for (UUID id : delayed) {
             if (!stillDelayed.contains(id) && bookings.markAvailableAgain(id)) {
-                notices.publishCorrected(id, BookingCorrected.Reason.AVAILABLE_AGAIN);
+                notices.publishCorrected(id, BookingCorrected.Reason.AVAILABLE_AGAIN, null);
             }
         }
     }

@@ -14,6 +14,7 @@ import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Charges;
 import io.yike.kit.id.Ids;
+import io.yike.kit.security.Actors;
 import io.yike.payments.Money;
 import io.yike.payments.RefundDecision;
 import io.yike.payments.RefundRefusal;
@@ -150,6 +151,7 @@ public class RefundBooking {
                     bearer,
                     payment == null ? Status.DONE : Status.PENDING,
                     actor,
+                    Actors.current(booking.facilityId().toString()),
                     clock.instant()));
             if (payment == null) {
                 waive(booking, source.amount());
@@ -237,7 +239,7 @@ public class RefundBooking {
     private BookingRefund publishIfDone(UUID bookingId, UUID refundId) {
         BookingRefund refund = Objects.requireNonNull(parts.refundsOf(bookingId).get(refundId));
         if (refund.status() == Status.DONE) {
-            notices.publishRefunded(bookingId, refund.amount(), refund.way());
+            notices.publishRefunded(bookingId, refund);
         }
         return refund;
     }

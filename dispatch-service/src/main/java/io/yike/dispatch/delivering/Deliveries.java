@@ -118,7 +118,7 @@ public class Deliveries {
                 .param("reasons", reasons(events))
                 .update();
         if (changes > 0) {
-            publish(delivery, 0, events, now);
+            publish(delivery, 0, events, actor, now);
         }
         return changes > 0;
     }
@@ -245,18 +245,21 @@ public class Deliveries {
                 .param("reasons", reasons(events))
                 .query(Long.class)
                 .single();
-        publish(delivery, sequence - events.size(), events, now);
+        publish(delivery, sequence - events.size(), events, actor, now);
     }
 
     private static @Nullable String[] reasons(List<DeliveryEvent> events) {
         return events.stream().map(DeliveryEventMapper::reason).toArray(String[]::new);
     }
 
-    private void publish(Delivery delivery, long sequence, List<DeliveryEvent> events, Instant now) {
+    private void publish(Delivery delivery, long sequence, List<DeliveryEvent> events, String actor, Instant now) {
+        // The history names a service for a deadline or a consumed event, whose actor the outbox finds.
+        String role = actor.endsWith("-service") ? null : actor.split(":", -1)[0];
         long next = sequence;
         for (DeliveryEvent event : events) {
             next++;
-            outbox.append(DeliveryEventMapper.of(delivery, event, earnings.book(delivery, event, now), next, now));
+            outbox.append(DeliveryEventMapper.of(delivery, event, earnings.book(delivery, event, now), next, now)
+                    .by(role));
         }
     }
 

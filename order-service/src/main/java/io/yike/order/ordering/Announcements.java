@@ -70,7 +70,8 @@ final class Announcements {
             Payload payload = payload(order, event);
             if (payload != null) {
                 long sequence = order.sequence() + outgoing.size() + 1;
-                outgoing.add(new OutgoingEvent(payload.type(), order.id().toString(), sequence, payload.data()));
+                outgoing.add(new OutgoingEvent(payload.type(), order.id().toString(), sequence, payload.data())
+                        .by(event.actor().role()));
             }
         }
         return outgoing;

@@ -6,11 +6,13 @@ import static io.yike.order.ordering.OrderParties.debtor;
 import static io.yike.order.ordering.OrderParties.seller;
 import static io.yike.order.ordering.OrderParties.store;
 
+import io.yike.contracts.event.AccountOrderAdjusted;
 import io.yike.order.ordering.domain.Charge;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.ordering.domain.RefundReason;
+import io.yike.order.settlement.AccountEvents;
 import io.yike.order.settlement.Codes;
 import io.yike.order.settlement.Parties;
 import io.yike.order.settlement.RefundScope;
@@ -22,9 +24,9 @@ import io.yike.order.settlement.SettleOrder;
 import io.yike.order.settlement.Shares;
 import io.yike.payments.Money;
 import io.yike.payments.ledger.Entry;
+import io.yike.payments.ledger.Journal;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -37,18 +39,20 @@ public class PostRefund {
     private final RefundScopes scopes;
     private final OrderListeners listeners;
     private final AnnounceCashRefund cashRefunds;
+    private final AccountEvents accountEvents;
 
     PostRefund(
             SettleOrder settleOrder,
             Resales resales,
             RefundScopes scopes,
             OrderListeners listeners,
-            AnnounceCashRefund cashRefunds) {
+            AnnounceCashRefund cashRefunds, AccountEvents accountEvents) {
         this.settleOrder = settleOrder;
         this.resales = resales;
         this.scopes = scopes;
         this.listeners = listeners;
         this.cashRefunds = cashRefunds;
+        this.accountEvents = accountEvents;
     }
 
     /// Returns the entries that a refund would post, without the one that credits the buyer.
@@ -68,7 +72,7 @@ public class PostRefund {
                         refund.id(),
                         reversal(order, refund),
                         refund.requestedAt(),
-                        journal -> listeners.refunded(order, journal)));
+                        journal -> posted(order, refund, journal)));
         listeners.afterPostings(order);
     }
 
@@ -84,27 +88,37 @@ public class PostRefund {
                         cash ? seller(order) : debtor(order),
                         cash ? Codes.REFUND_DUE : Codes.PAYMENT_HELD,
                         at)
-                .ifPresent(journal -> listeners.refunded(order, journal));
+                .ifPresent(journal -> posted(order, refund, journal));
     }
 
     /// Posts a refund of what the buyer has not paid, which reduces the buyer's debt.
     public void forgiven(Order order, Refund refund) {
-        reduceDebt(order, refund.id(), reversal(order, refund), refund.requestedAt());
+        reduceDebt(order, refund, reversal(order, refund), refund.requestedAt());
     }
 
     /// Posts resaleable lines that the buyer has not paid for, which reduces the buyer's debt.
     public void waive(Order order, Resale resale, Instant at) {
         if (!order.isTest()) {
-            reduceDebt(order, order.id(), reversal(order, resale.amount(), false, null, resale.storePrice(), null), at);
+            reduceDebt(order, null, reversal(order, resale.amount(), false, null, resale.storePrice(), null), at);
         }
     }
 
-    private void reduceDebt(Order order, UUID refundId, Reversal reversal, Instant at) {
+    /// @param refund null for resaleable lines
+    private void reduceDebt(Order order, @Nullable Refund refund, Reversal reversal, Instant at) {
         String code = order.payBy().isAtTheDoor() ? Codes.PAYMENT_HELD : Codes.PAYMENT_LOST;
         settleOrder
-                .refunded(order.id(), refundId, reversal, buyer(order), code, at)
-                .ifPresent(journal -> listeners.refunded(order, journal));
+                .refunded(order.id(), refund == null ? order.id() : refund.id(), reversal, buyer(order), code, at)
+                .ifPresent(journal -> posted(order, refund, journal));
         listeners.afterPostings(order);
+    }
+
+    private void posted(Order order, @Nullable Refund refund, Journal journal) {
+        listeners.refunded(order, journal);
+        accountEvents.publish(
+                journal,
+                AccountOrderAdjusted.Kind.REFUND,
+                refund == null ? null : refund.id(),
+                refund == null ? null : refund.requestedBy().role());
     }
 
     /// The amount that resaleable lines and refunds took off the buyer's debt.

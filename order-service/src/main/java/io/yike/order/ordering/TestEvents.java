@@ -30,6 +30,7 @@ public final class TestEvents {
                         source,
                         UUID.fromString(event.subject()),
                         event.sequence(),
-                        JSON.writeValueAsString(event.data())));
+                        JSON.writeValueAsString(event.data())),
+                event.actor());
     }
 }

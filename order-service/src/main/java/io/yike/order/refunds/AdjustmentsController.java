@@ -3,15 +3,19 @@ package io.yike.order.refunds;
 import io.yike.contracts.common.model.AdjustmentJson;
 import io.yike.contracts.common.model.AdjustmentListJson;
 import io.yike.contracts.common.model.NewAdjustmentJson;
+import io.yike.contracts.event.AccountOrderAdjusted;
 import io.yike.contracts.order.api.AdjustmentsApi;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.security.Role;
 import io.yike.order.OrderSettings;
 import io.yike.order.ordering.OrderListeners;
 import io.yike.order.ordering.OrderParties;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.settlement.AccountEvents;
+import io.yike.order.settlement.Parties;
 import io.yike.order.settlement.SettleOrder;
 import io.yike.payments.ledger.AdjustmentEndpoints;
 import io.yike.payments.ledger.AdjustmentEndpoints.Subject;
@@ -19,7 +23,6 @@ import io.yike.payments.ledger.Entry;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -27,25 +30,24 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AdjustmentsController implements AdjustmentsApi {
 
-    /// The accounts that settle with the city. A fleet's courier settles with the fleet.
-    private static final Pattern PARTY = Pattern.compile("(store|fleet|courier|platform|resident):[^/]+");
-
     private final AdjustmentEndpoints endpoints;
     private final Orders orders;
     private final SettleOrder settleOrder;
     private final OrderListeners listeners;
+    private final AccountEvents accountEvents;
     private final OrderSettings settings;
 
     AdjustmentsController(
             AdjustmentEndpoints endpoints,
             Orders orders,
             SettleOrder settleOrder,
-            OrderListeners listeners,
+            OrderListeners listeners, AccountEvents accountEvents,
             OrderSettings settings) {
         this.endpoints = endpoints;
         this.orders = orders;
         this.settleOrder = settleOrder;
         this.listeners = listeners;
+        this.accountEvents = accountEvents;
         this.settings = settings;
     }
 
@@ -66,7 +68,10 @@ class AdjustmentsController implements AdjustmentsApi {
                 order.state() instanceof OrderState.Ended && !order.isTest() ? accounts(order) : List.of(),
                 order.total().currency(),
                 settings.zone(),
-                () -> listeners.afterPostings(order));
+                journal -> {
+                    accountEvents.publish(journal, AccountOrderAdjusted.Kind.ADJUSTMENT, null, Role.OPERATOR.claim());
+                    listeners.afterPostings(order);
+                });
     }
 
     /// The order's parties, and any other that has entries for it, such as the carrier of an earlier trip.
@@ -77,7 +82,7 @@ class AdjustmentsController implements AdjustmentsApi {
                         Stream.ofNullable(order.platformId()).map(id -> "platform:" + id),
                         settleOrder.entries(order.id()).stream()
                                 .map(Entry::party)
-                                .filter(PARTY.asMatchPredicate()))
+                                .filter(Parties::isParty))
                 .flatMap(accounts -> accounts)
                 .distinct()
                 .toList();

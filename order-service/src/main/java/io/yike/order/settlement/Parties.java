@@ -1,6 +1,7 @@
 package io.yike.order.settlement;
 
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The names of ledger accounts. Every account is settled with the city, except that of a fleet's courier,
@@ -27,7 +28,14 @@ public final class Parties {
     static final String COURIER = "courier:";
     static final String PAYROLL = "payroll:";
 
+    private static final Pattern PARTY = Pattern.compile("(store|fleet|courier|platform|resident):[^/]+");
+
     private Parties() {}
+
+    /// Whether the account is that of a party that settles with the city. A fleet's courier settles with the fleet.
+    public static boolean isParty(String account) {
+        return PARTY.matcher(account).matches();
+    }
 
     public static String store(UUID id) {
         return STORE + id;

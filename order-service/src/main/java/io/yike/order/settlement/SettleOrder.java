@@ -1,5 +1,6 @@
 package io.yike.order.settlement;
 
+import io.yike.contracts.event.AccountOrderAdjusted;
 import io.yike.kit.id.Ids;
 import io.yike.order.OrderSettings;
 import io.yike.payments.Money;
@@ -34,12 +35,14 @@ public class SettleOrder {
 
     private final Ledger ledger;
     private final CashRefunds cashRefunds;
+    private final AccountEvents accountEvents;
     private final OrderSettings settings;
     private final Ids ids;
 
-    SettleOrder(Ledger ledger, CashRefunds cashRefunds, OrderSettings settings, Ids ids) {
+    SettleOrder(Ledger ledger, CashRefunds cashRefunds, AccountEvents accountEvents, OrderSettings settings, Ids ids) {
         this.ledger = ledger;
         this.cashRefunds = cashRefunds;
+        this.accountEvents = accountEvents;
         this.settings = settings;
         this.ids = ids;
     }
@@ -146,7 +149,8 @@ public class SettleOrder {
                     .filter(entry -> entry.party().equals(store))
                     .map(Entry::amount)
                     .reduce(owed, Money::minus);
-            post(orderId, kind, Shares.ofCompensation(difference, carrier, store), at);
+            post(orderId, kind, Shares.ofCompensation(difference, carrier, store), at)
+                    .ifPresent(journal -> accountEvents.publish(journal, AccountOrderAdjusted.Kind.COMPENSATION, null, null));
         }
     }
 

@@ -123,6 +123,6 @@ class PickupRefundsController implements PickupRefundsApi {
 
     private AdjustmentEndpoints.Subject subject(Pickup pickup, Runnable afterPosting) {
         return new AdjustmentEndpoints.Subject(
-                adjustPickup.accounts(pickup), pickup.price().currency(), settings.zone(), afterPosting);
+                adjustPickup.accounts(pickup), pickup.price().currency(), settings.zone(), _ -> afterPosting.run());
     }
 }

@@ -104,6 +104,7 @@ public class EventLog {
                     row -> row.joinRecipients(recipient -> recipient.party().toString()))
             .column("sights", "text", row -> row.joinRecipients(recipient -> storedVisibility(recipient.visibility())))
             .column("test", "boolean", row -> row.event.test())
+            .column("actor", "text", row -> row.event.actor())
             .column("reference", "text", Added::reference)
             .column("subsidised", "boolean", Added::isSubsidised)
             .time("occurred_at", row -> row.event.time())
@@ -112,9 +113,10 @@ public class EventLog {
                     logged_event as (
                         insert into published_event
                             (id, type, source, subject, sequence, occurred_at, data, parties, sights, taken_at, test,
-                                reference, subsidised)
+                                reference, subsidised, actor)
                         select id, type, source, subject, sequence, occurred_at, data,
-                            string_to_array(parties, ' '), string_to_array(sights, ' '), taken_at, test, reference, subsidised
+                            string_to_array(parties, ' '), string_to_array(sights, ' '), taken_at, test, reference, subsidised,
+                            actor
                         from public_event order by number
                         on conflict (id) do nothing)""");
 
@@ -182,7 +184,7 @@ public class EventLog {
                         counted as (
                             update feed set head = :head + many.events
                             from (select count(*) as events from placed) as many where many.events > 0)
-                        select position, id, type, source, subject, sequence, occurred_at, data, test,
+                        select position, id, type, source, subject, sequence, occurred_at, data, test, actor,
                             array_to_string(parties, ' ') as parties,
                             exists (select from printer where printer.party = any(placed.parties)) as has_printer
                         from placed order by position
@@ -374,7 +376,8 @@ public class EventLog {
         Instant time = row.instant("occurred_at");
         String data = row.text("data");
         boolean isTest = row.flag("test");
-        return () -> new PublicEvent(id, type, source, subject, sequence, time, EventData.read(data), isTest);
+        String actor = row.findText("actor").orElse(null);
+        return () -> new PublicEvent(id, type, source, subject, sequence, time, EventData.read(data), isTest, actor);
     }
 
     private static List<Party> parties(String joined) {

@@ -72,7 +72,9 @@ class EventMessages {
                     UUID.fromString(event.subject()),
                     event.sequence(),
                     event.time(),
-                    EventData.read(event.data()));
+                    EventData.read(event.data()),
+                    false,
+                    event.actor());
             return outcome(recordEvent.record(type, publicEvent));
         }
     }
@@ -110,7 +112,8 @@ class EventMessages {
                                     wrapper.sequence(),
                                     event.time(),
                                     EventData.read(wrapper.data()),
-                                    true))))
+                                    true,
+                                    event.actor()))))
                     .orElseGet(() -> EventOutcome.ignored("unknown event type"));
         });
     }

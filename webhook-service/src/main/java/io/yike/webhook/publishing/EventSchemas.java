@@ -40,6 +40,7 @@ public class EventSchemas {
                         WireValues.time(event.time()),
                         EventJson.DatacontenttypeEnum.APPLICATION_JSON,
                         data)
+                .actor(event.actor())
                 .reference(reference)
                 .test(event.test() ? Boolean.TRUE : null)
                 .dataschema(URI.create(folder + event.type() + ".json"));

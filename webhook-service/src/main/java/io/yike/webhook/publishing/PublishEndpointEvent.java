@@ -3,6 +3,7 @@ package io.yike.webhook.publishing;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.id.Ids;
+import io.yike.kit.security.Actors;
 import io.yike.webhook.publishing.domain.EventType;
 import io.yike.webhook.publishing.domain.PublicEvent;
 import java.time.Clock;
@@ -35,6 +36,7 @@ public class PublishEndpointEvent {
     /// @return the event's id in the log
     public UUID publish(EventType type, UUID endpointId, long sequence, Object data) {
         UUID id = ids.next();
+        String written = json.writeValueAsString(data);
         recordEvent.record(
                 type,
                 new PublicEvent(
@@ -44,7 +46,9 @@ public class PublishEndpointEvent {
                         endpointId,
                         sequence,
                         clock.instant(),
-                        EventData.read(json.writeValueAsString(data))));
+                        EventData.read(written),
+                        false,
+                        Actors.current(written)));
         outbox.append(new OutgoingEvent(type.wire(), endpointId.toString(), sequence, data));
         return id;
     }

@@ -48,7 +48,8 @@ public class RecordEvent {
             case CELL -> recordCellEvent(event, null);
             case BOOKING -> add(event, Audience.ofBooking(null, requiredId(event, "facilityId")));
             case RESIDENT -> new RecordResult.Ignored("the resident was erased");
-            case COUNTER, DELIVERY, COURIER, CREW, CITY, OUTLET, INTERNAL, OWNER -> recordByConcern(type, event);
+            case COUNTER, DELIVERY, COURIER, CREW, CITY, OUTLET, INTERNAL, ORDER_ACCOUNT, FACILITY_ACCOUNT, OWNER ->
+                recordByConcern(type, event);
         };
     }
 
@@ -66,11 +67,12 @@ public class RecordEvent {
             case CITY -> add(event, Audience.ofCity(null));
             case OUTLET -> add(event, Audience.ofCity(findId(event, "storeId")));
             case CELL -> recordCellEvent(event, findId(event, "residentId"));
-            case OWNER ->
-                add(
-                        event,
-                        List.of(new Recipient(
-                                Party.parse(String.valueOf(event.data().get("party"))), Visibility.WHOLE)));
+            case ORDER_ACCOUNT, FACILITY_ACCOUNT, OWNER -> {
+                Party party = Party.parse(String.valueOf(event.data().get("party")));
+                yield type.concern() == EventType.Concern.ORDER_ACCOUNT && log.isErased(party)
+                        ? new RecordResult.Ignored("the resident was erased")
+                        : add(event, List.of(new Recipient(party, Visibility.WHOLE)));
+            }
         };
     }
 

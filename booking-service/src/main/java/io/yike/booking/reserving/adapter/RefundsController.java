@@ -3,6 +3,7 @@ package io.yike.booking.reserving.adapter;
 import io.yike.booking.BookingSettings;
 import io.yike.booking.facilities.Facilities;
 import io.yike.booking.payments.RefundParts;
+import io.yike.booking.reserving.BookingNotices;
 import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.PlanRefund;
 import io.yike.booking.reserving.RefundBooking;
@@ -39,6 +40,7 @@ class RefundsController implements BookingRefundsApi {
     private final PlanRefund planRefund;
     private final AdjustmentEndpoints adjustments;
     private final Bookings bookings;
+    private final BookingNotices notices;
     private final Facilities facilities;
     private final BookingAccess access;
     private final BookingSettings settings;
@@ -49,7 +51,7 @@ class RefundsController implements BookingRefundsApi {
             RefundBooking refundBooking,
             PlanRefund planRefund,
             AdjustmentEndpoints adjustments,
-            Bookings bookings,
+            Bookings bookings, BookingNotices notices,
             Facilities facilities,
             BookingAccess access,
             BookingSettings settings,
@@ -59,6 +61,7 @@ class RefundsController implements BookingRefundsApi {
         this.planRefund = planRefund;
         this.adjustments = adjustments;
         this.bookings = bookings;
+        this.notices = notices;
         this.facilities = facilities;
         this.access = access;
         this.settings = settings;
@@ -126,6 +129,6 @@ class RefundsController implements BookingRefundsApi {
                         .toList(),
                 settings.currency(),
                 facilities.find(booking.facilityId()).orElseThrow().zone(),
-                () -> {});
+                journal -> notices.publishAdjusted(booking, journal));
     }
 }

@@ -19,6 +19,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -45,8 +46,8 @@ public final class AdjustmentEndpoints {
     ///
     /// @param accounts the ledger accounts of its parties; empty while it cannot be adjusted
     /// @param zone the time zone of its ledger's days
-    /// @param afterPosting runs in the transaction of the adjustment
-    public record Subject(List<String> accounts, String currency, ZoneId zone, Runnable afterPosting) {}
+    /// @param afterPosting receives the adjustment's journal, in its transaction
+    public record Subject(List<String> accounts, String currency, ZoneId zone, Consumer<Journal> afterPosting) {}
 
     /// Posts an adjustment, once per idempotency key.
     ///
@@ -81,8 +82,7 @@ public final class AdjustmentEndpoints {
                     caller.subject(),
                     LocalDate.ofInstant(now, subject.zone()),
                     now);
-            adjustments.post(adjustment);
-            subject.afterPosting().run();
+            subject.afterPosting().accept(adjustments.post(adjustment));
             return ResponseEntity.status(HttpStatus.CREATED).body(view(adjustment));
         });
     }

@@ -21,10 +21,10 @@ public final class Adjustments {
         this.ledger = new Ledger(jdbc);
     }
 
-    /// Posts an adjustment in the caller's transaction.
-    public void post(Adjustment adjustment) {
+    /// Posts an adjustment in the caller's transaction, and returns its journal.
+    public Journal post(Adjustment adjustment) {
         Money amount = adjustment.amount();
-        ledger.post(new Journal(
+        Journal journal = new Journal(
                 adjustment.id(),
                 adjustment.subjectId().toString(),
                 Adjustment.CODE + "_" + adjustment.id().toString().replace("-", ""),
@@ -32,7 +32,8 @@ public final class Adjustments {
                 adjustment.postedAt(),
                 List.of(
                         new Entry(adjustment.payer(), Adjustment.CODE, amount.negated()),
-                        new Entry(adjustment.payee(), Adjustment.CODE, amount))));
+                        new Entry(adjustment.payee(), Adjustment.CODE, amount)));
+        ledger.post(journal);
         jdbc.sql("""
                 insert into ledger_adjustment
                     (id, subject_id, payer, payee, amount, currency, reason, posted_by, day, posted_at)
@@ -49,6 +50,7 @@ public final class Adjustments {
                 .param("day", adjustment.day())
                 .param("postedAt", Row.utc(adjustment.postedAt()))
                 .update();
+        return journal;
     }
 
     /// Lists the adjustments of the subjects that these journal references name, oldest first.

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -57,6 +58,12 @@ public final class EventSender implements AutoCloseable {
 
     /// Publishes an event with the given ID. Use the same ID twice to simulate a redelivery.
     public void send(UUID id, String source, String type, Object subject, long sequence, Object data) {
+        send(id, source, type, subject, sequence, data, null);
+    }
+
+    /// Publishes an event that a role has caused. Without one, it is like an event of an earlier release.
+    public void send(
+            UUID id, String source, String type, Object subject, long sequence, Object data, @Nullable String actor) {
         ObjectNode event = MAPPER.createObjectNode()
                 .put("specversion", "1.0")
                 .put("id", id.toString())
@@ -66,6 +73,9 @@ public final class EventSender implements AutoCloseable {
                 .put("time", clock.instant().toString())
                 .put("datacontenttype", "application/json")
                 .put("sequence", sequence);
+        if (actor != null) {
+            event.put("actor", actor);
+        }
         event.set("data", MAPPER.<JsonNode>valueToTree(data));
         List<String> faults = EventSchemas.violations(event);
         if (!faults.isEmpty()) {

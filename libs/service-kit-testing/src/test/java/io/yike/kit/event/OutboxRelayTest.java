@@ -278,6 +278,7 @@ class OutboxRelayTest {
                         "\"lat\":41.15,\"lng\":-8.61}",
                         "\"lat\":41.15,\"lng\":-8.61}",
                         "\"lat\":41.1523,\"lng\":-8.6121}");
+        assertThat(after.received).extracting(PendingEvent::actor).containsOnly("system");
     }
 
     private long afterRestore() {

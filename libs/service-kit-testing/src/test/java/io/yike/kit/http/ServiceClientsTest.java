@@ -12,6 +12,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
 import io.yike.kit.SampleTest;
 import io.yike.kit.problem.ServiceUnavailable;
+import io.yike.kit.security.Actors;
 import io.yike.kit.testing.Engines;
 import io.yike.kit.trace.RequestIds;
 import java.io.IOException;
@@ -128,12 +129,12 @@ class ServiceClientsTest {
     }
 
     @Test
-    void sendsTheTokenRequestIdAndTrace() throws Exception {
+    void sendsTheTokenRequestIdActorAndTrace() throws Exception {
         Observation observation = Observation.start("caller", observations);
         String trace;
         try (var _ = observation.openScope()) {
             trace = Objects.requireNonNull(tracer.currentSpan()).context().traceId();
-            RequestIds.with("request-1", () -> peer.greet("ann"));
+            RequestIds.with("request-1", () -> Actors.inherit("keeper").call(() -> peer.greet("ann")));
         } finally {
             observation.stop();
         }
@@ -141,6 +142,7 @@ class ServiceClientsTest {
         assertThat(RECEIVED_REQUESTS).singleElement().satisfies(seen -> {
             assertThat(seen.header("Authorization")).startsWith("Bearer ey");
             assertThat(seen.header("X-request-id")).isEqualTo("request-1");
+            assertThat(seen.header("X-yike-actor")).isEqualTo("keeper");
             assertThat(seen.header("X-forwarded-service")).isEqualTo("peer-service");
             assertThat(seen.header("Traceparent")).contains(trace);
         });

@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// An event on the wire: CloudEvents 1.0, JSON format, structured mode. `sequence`, `traceparent` (W3C) and `requestid`
-/// are extension attributes.
+/// An event on the wire: CloudEvents 1.0, JSON format, structured mode. `sequence`, `traceparent` (W3C), `requestid`
+/// and `actor` are extension attributes.
 record CloudEvent(
         String specversion,
         UUID id,
@@ -18,6 +18,7 @@ record CloudEvent(
         long sequence,
         @Nullable String traceparent,
         @Nullable String requestid,
+        @Nullable String actor,
         JsonNode data) {
 
     static final String CONTENT_TYPE = "application/cloudevents+json";

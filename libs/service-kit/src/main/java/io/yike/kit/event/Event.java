@@ -2,6 +2,7 @@ package io.yike.kit.event;
 
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// An event published by another service.
 ///
@@ -10,4 +11,18 @@ import java.util.UUID;
 /// @param subject id of the producer's aggregate
 /// @param sequence increases per subject and producer; events may arrive in any order
 /// @param data the fields this consumer reads, in its own record
-public record Event<T>(UUID id, String type, String source, String subject, long sequence, Instant time, T data) {}
+/// @param actor the role that caused it; null if it is unknown
+public record Event<T>(
+        UUID id,
+        String type,
+        String source,
+        String subject,
+        long sequence,
+        Instant time,
+        T data,
+        @Nullable String actor) {
+
+    public Event(UUID id, String type, String source, String subject, long sequence, Instant time, T data) {
+        this(id, type, source, subject, sequence, time, data, null);
+    }
+}

@@ -2,6 +2,7 @@ package io.yike.kit.event;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.yike.kit.loop.Outage;
+import io.yike.kit.security.Actors;
 import io.yike.kit.trace.RequestIds;
 import io.yike.kit.trace.TraceContexts;
 import java.util.ArrayList;
@@ -232,7 +233,7 @@ final class EventInbox {
         try (var _ = MDC.putCloseable("subject", event.subject());
                 var _ = MDC.putCloseable("eventType", event.type());
                 var _ = MDC.putCloseable("eventId", event.id().toString())) {
-            RequestIds.run(event.requestid(), work);
+            RequestIds.run(event.requestid(), () -> Actors.inherit(event.actor()).run(work));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.BatchedDelete;
 import io.yike.kit.jdbc.DeferredWrite;
 import io.yike.kit.jdbc.DeferredWrites;
+import io.yike.kit.security.Actors;
 import io.yike.kit.trace.RequestIds;
 import io.yike.kit.trace.TraceContexts;
 import java.time.Clock;
@@ -35,7 +36,8 @@ public final class Outbox {
             String data,
             Instant at,
             @Nullable String traceparent,
-            @Nullable String requestId) {}
+            @Nullable String requestId,
+            @Nullable String actor) {}
 
     private final JdbcClient jdbc;
     private final DeferredWrites writes;
@@ -73,15 +75,17 @@ public final class Outbox {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException("Appending an event requires an active transaction: " + event.type());
         }
+        String data = events.write(event.data());
         writes.add(
                 appended,
                 new Appended(
                         ids.next(),
                         event,
-                        events.write(event.data()),
+                        data,
                         clock.instant(),
                         traces.current(),
-                        RequestIds.current()));
+                        RequestIds.current(),
+                        event.actor() == null ? Actors.current(data) : event.actor()));
         wakeRelayAfterCommit.run();
     }
 
@@ -98,6 +102,7 @@ public final class Outbox {
                 .column("data", "text", Appended::data)
                 .column("traceparent", "text", Appended::traceparent)
                 .column("request_id", "text", Appended::requestId)
+                .column("actor", "text", Appended::actor)
                 .time("occurred_at", Appended::at)
                 .time("continued_until", row -> row.at.minus(STORY_LIFETIME))
                 .returning(
@@ -112,13 +117,14 @@ public final class Outbox {
                             RETURNING subject, traceparent
                         ), appended_event AS (
                             INSERT INTO outbox_event
-                                (id, partition, type, subject, sequence, occurred_at, data, traceparent, request_id)
+                                (id, partition, type, subject, sequence, occurred_at, data, traceparent, request_id,
+                                 actor)
                             SELECT id, partition, type, subject, sequence, occurred_at, data,
                                    coalesce(begun_story.traceparent,
                                             (SELECT traceparent FROM story
                                              WHERE story.subject = new_event.subject AND begun_at >= continued_until),
                                             new_event.traceparent),
-                                   request_id
+                                   request_id, actor
                             FROM new_event LEFT JOIN begun_story USING (subject)
                             ORDER BY number
                             RETURNING position, traceparent

@@ -121,6 +121,7 @@ final class OutboxRelay {
                         row.text("data"),
                         row.findText("traceparent").orElse(null),
                         row.findText("request_id").orElse(null),
+                        row.findText("actor").orElse(null),
                         row.integer("attempts"))))
                 .list();
     }
@@ -183,10 +184,10 @@ final class OutboxRelay {
                                 DELETE FROM outbox_published WHERE published_at = :claimedAt AND id = ANY (:notQueued)
                                 RETURNING *)
                             INSERT INTO outbox_event (id, position, partition, type, subject, sequence, occurred_at,
-                                                      data, traceparent, request_id, attempts)
+                                                      data, traceparent, request_id, actor, attempts)
                             OVERRIDING SYSTEM VALUE
                             SELECT id, position, partition, type, subject, sequence, occurred_at,
-                                   data, traceparent, request_id, attempts
+                                   data, traceparent, request_id, actor, attempts
                             FROM unclaimed JOIN unnest(:ids, :attempts) AS claimed (id, attempts) USING (id)
                             WHERE id = ANY (:unsent)
                             """)

@@ -14,4 +14,5 @@ record PendingEvent(
         String data,
         @Nullable String traceparent,
         @Nullable String requestId,
+        @Nullable String actor,
         int attempts) {}

@@ -152,6 +152,7 @@ final class StreamEventBus implements EventBus {
                 event.sequence(),
                 event.traceparent(),
                 event.requestId(),
+                event.actor(),
                 events.tree(event.data()));
         return MessageBuilder.withPayload(events.write(envelope))
                 .setHeader(MessageHeaders.CONTENT_TYPE, CloudEvent.CONTENT_TYPE)

@@ -5,6 +5,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.timelimiter.TimeLimiterRegistry;
 import io.yike.kit.id.Ids;
 import io.yike.kit.problem.Problems;
+import io.yike.kit.security.Actors;
 import io.yike.kit.trace.RequestIds;
 import java.util.List;
 import org.slf4j.Logger;
@@ -166,20 +167,24 @@ class HttpAutoConfiguration {
             LoadBalancerClient loadBalancer,
             ClientHttpRequestFactory requests,
             String self) {
-        ClientHttpRequestInterceptor requestId = (request, body, execution) -> {
+        ClientHttpRequestInterceptor origin = (request, body, execution) -> {
             String id = RequestIds.current();
             if (id != null) {
                 request.getHeaders().set(RequestIds.HEADER, id);
+            }
+            String actor = Actors.current("");
+            if (actor != null) {
+                request.getHeaders().set(Actors.HEADER, actor);
             }
             return execution.execute(request, body);
         };
         ClientHttpRequestInterceptor loadBalancing = new LoadBalancerInterceptor(loadBalancer);
         if (properties.tokenUri().isEmpty()) {
             log.info("yike.services.token-uri is not set: other services are called without a token");
-            return List.of(requestId, loadBalancing);
+            return List.of(origin, loadBalancing);
         }
         return List.of(
-                requestId,
+                origin,
                 ServiceTokens.interceptor(self, properties.tokenUri(), properties.clientSecret(), requests),
                 loadBalancing);
     }

@@ -6,6 +6,7 @@ import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.timelimiter.TimeLimiter;
 import io.yike.kit.problem.ServiceUnavailable;
+import io.yike.kit.security.Actors;
 import io.yike.kit.trace.RequestIds;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -93,9 +94,10 @@ final class ResilientExchanges extends HttpExchangeAdapterDecorator {
 
     private <T> @Nullable T call(Callable<@Nullable T> exchange) {
         String requestId = RequestIds.current();
+        ScopedValue.Carrier actor = Actors.inherit(Actors.current(""));
         try {
             return bulkhead.executeCallable(() ->
-                    circuitBreaker.executeCallable(() -> withTimeout(() -> callWithRetries(requestId, exchange))));
+                    circuitBreaker.executeCallable(() -> withTimeout(() -> actor.call(() -> callWithRetries(requestId, exchange)))));
         } catch (HttpClientErrorException refusal) {
             throw refusal;
         } catch (CallNotPermittedException | BulkheadFullException | TimeoutException unavailable) {

@@ -6,6 +6,8 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -75,6 +77,18 @@ public record Caller(String subject, String clientId, Set<Role> roles, Set<Party
                                                 has(role) || !party.kind().equals(role.claim())),
                                 ids.stream().map(id -> new Party(role.claim(), id.toString())))
                         .collect(toUnmodifiableSet()));
+    }
+
+    /// Returns the role in which the caller acts. Of several roles, it is the one whose party the text names, or else
+    /// that of an operator. As in the access rules, a staff role comes before that of a resident.
+    public Optional<Role> findRoleTowards(String text) {
+        return roles.stream()
+                .filter(role -> roles.size() == 1
+                        || role == Role.OPERATOR
+                        || idsOf(role == Role.KEEPER ? "facility" : role.claim()).stream()
+                                .anyMatch(text::contains))
+                .min(Comparator.comparing((Role role) -> role == Role.RESIDENT)
+                        .thenComparing(Comparator.naturalOrder()));
     }
 
     /// Requires at least one of the roles.

@@ -27,6 +27,21 @@ class CallerTest {
     }
 
     @Test
+    void actsInTheRoleWhosePartyIsNamedAndAsStaffBeforeAResident() {
+        Caller both = new Caller(
+                "someone",
+                "pages",
+                Set.of(Role.RESIDENT, Role.KEEPER),
+                Set.of(new Party("resident", "ann"), new Party("facility", "hall")));
+
+        assertThat(both.findRoleTowards("ann at the library")).contains(Role.RESIDENT);
+        assertThat(both.findRoleTowards("bob at the hall")).contains(Role.KEEPER);
+        assertThat(both.findRoleTowards("ann at the hall")).contains(Role.KEEPER);
+        assertThat(both.findRoleTowards("bob at the library")).isEmpty();
+        assertThat(caller.findRoleTowards("")).contains(Role.STORE);
+    }
+
+    @Test
     void aPlatformsAgentIsNotThePlatform() {
         UUID platform = UUID.randomUUID();
         Party party = new Party("platform", platform.toString());

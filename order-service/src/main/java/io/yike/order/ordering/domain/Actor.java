@@ -1,6 +1,7 @@
 package io.yike.order.ordering.domain;
 
 import io.yike.order.quoting.domain.Buyer;
+import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ public record Actor(Kind kind, @Nullable String id) {
 
     /// The actor of an automatic decision that an operator would otherwise make.
     public static final Actor RULE = new Actor(Kind.OPERATOR, "rule");
+
+    /// The role that events name as their actor.
+    public String role() {
+        return (equals(RULE) ? Kind.SYSTEM : kind).name().toLowerCase(Locale.ROOT);
+    }
 
     public static Actor store(UUID id) {
         return new Actor(Kind.STORE, id.toString());

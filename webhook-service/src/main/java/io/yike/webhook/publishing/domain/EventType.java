@@ -25,6 +25,8 @@ public enum EventType {
     ROUND_CLOSED("round.closed.v1", Concern.COUNTER),
     CLAIM_DECLINED("claim.declined.v1", Concern.RESIDENT),
     REFUND_DUE("refund.due.v1", Concern.RESIDENT),
+    ACCOUNT_ORDER_ADJUSTED("account.order_adjusted.v1", Concern.ORDER_ACCOUNT),
+    ACCOUNT_BOOKING_ADJUSTED("account.booking_adjusted.v1", Concern.FACILITY_ACCOUNT),
     STORE_OFFER_MADE("store.offer_made.v1", Concern.ORDER),
     STORE_OFFER_REMINDED("store.offer_reminded.v1", Concern.ORDER),
     STORE_OFFER_ACCEPTED("store.offer_accepted.v1", Concern.ORDER),
@@ -130,6 +132,10 @@ public enum EventType {
         CITY("city"),
         /// The city's office, and the store that runs the outlet.
         OUTLET("city", "store"),
+        /// Only the party whose share of an order changed.
+        ORDER_ACCOUNT("platform", "resident", "store", "fleet", "courier"),
+        /// Only the facility whose share of a booking changed.
+        FACILITY_ACCOUNT("facility"),
         /// The party that owns the endpoint.
         OWNER("platform", "resident", "store", "fleet", "courier", "facility", "crew", "city");
 

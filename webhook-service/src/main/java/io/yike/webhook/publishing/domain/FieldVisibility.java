@@ -57,6 +57,8 @@ public final class FieldVisibility {
         allow(EnumSet.allOf(Visibility.class), "to secondTrip previousDeliveryId closedPeriods");
         // A resident's own waiting list entries, applications, refund claims and pickups.
         allow(EnumSet.of(WHOLE), "waitingId applicationId claimId byOperator");
+        // Changes of a party's own account.
+        allow(EnumSet.of(WHOLE), "journalId day");
         // Whether a booking repeats a step of its series.
         allow(EnumSet.of(WHOLE), "followsInSeries");
         // Whether a booking is a visit to a home, and who comes.

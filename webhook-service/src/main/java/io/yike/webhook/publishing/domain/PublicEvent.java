@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param type the CloudEvents type; the log may hold a type that this release does not know
 /// @param sequence counts the events per source and subject
 /// @param test whether it belongs to a test order
+/// @param actor the role that caused it; null if it is unknown
 public record PublicEvent(
         UUID id,
         String type,
@@ -21,11 +22,12 @@ public record PublicEvent(
         long sequence,
         Instant time,
         Map<String, ?> data,
-        boolean test) {
+        boolean test,
+        @Nullable String actor) {
 
     public PublicEvent(
             UUID id, String type, String source, UUID subject, long sequence, Instant time, Map<String, ?> data) {
-        this(id, type, source, subject, sequence, time, data, false);
+        this(id, type, source, subject, sequence, time, data, false, null);
     }
 
     /// Returns a copy whose destination is rounded to about a kilometre.
@@ -42,6 +44,6 @@ public record PublicEvent(
         Map<String, @Nullable Object> copy = new LinkedHashMap<>();
         data.forEach(copy::put);
         copy.put("destination", rounded);
-        return new PublicEvent(id, type, source, subject, sequence, time, copy, test);
+        return new PublicEvent(id, type, source, subject, sequence, time, copy, test, actor);
     }
 }
