@@ -158,16 +158,15 @@ abstract class AtTheDesk extends WithFakeProviders {
 
     /// Waits until the booking's ledger entries have these sums, such as `facility booking_fee 2000`.
     void awaitLedger(UUID id, String... sums) {
-        eventually(() -> assertLedger(id, sums));
-    }
-
-    void assertLedger(UUID id, String... sums) {
-        assertThat(jdbc.sql("""
+        eventually(() -> assertThat(jdbc.sql("""
                                 select concat_ws(' ', split_part(party, ':', 1), code, sum(amount))
                                 from ledger_entry join ledger_journal journal on journal.id = journal_id
                                 where reference = :id group by party, code having sum(amount) <> 0
-                                """).param("id", id.toString()).query(String.class).list())
-                .containsExactlyInAnyOrder(sums);
+                                """)
+                        .param("id", id.toString())
+                        .query(String.class)
+                        .list())
+                .containsExactlyInAnyOrder(sums));
     }
 
     /// Waits until the facility has earned exactly this fee, paid by card.

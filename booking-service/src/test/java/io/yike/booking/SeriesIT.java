@@ -77,12 +77,7 @@ class SeriesIT extends AtTheDesk {
         takeBack(second);
         ok(keeper.post(path(second) + "/refunds", Map.of("reason", "goodwill", "amount", yuan(500))));
         awaitRefunds(reference, 14500);
-        // A payment step that ran just before the refund finished posts it at its next attempt, up to 30 s later.
-        eventually(() -> {
-            clock.advance(Duration.ofSeconds(30));
-            assertLedger(
-                    second, "facility booking_fee 2000", "facility refund -500", "payment-provider captured -1500");
-        });
+        awaitLedger(second, "facility booking_fee 2000", "facility refund -500", "payment-provider captured -1500");
     }
 
     @Test

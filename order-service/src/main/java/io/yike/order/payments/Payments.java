@@ -110,6 +110,15 @@ public class Payments implements io.yike.payments.steps.Payments<Payment> {
     }
 
     @Override
+    public void retryLater(UUID paymentId, Instant due) {
+        jdbc.sql("""
+                update payment set step_due_at = :due, leased_until = null
+                where order_id = :id and leased_until is not null and step_due_at is not null
+                """).param("due", Row.utc(due)).param("id", paymentId).update();
+        steps.ifAvailable(LeasedSteps::wakeAfterCommit);
+    }
+
+    @Override
     public List<Payment> lease(Instant now, Duration lease, int limit) {
         return dueSteps.lease(now, lease, limit);
     }

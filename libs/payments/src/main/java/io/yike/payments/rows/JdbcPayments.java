@@ -128,6 +128,15 @@ public final class JdbcPayments<P extends HeldPayment<P>> implements Payments<P>
     }
 
     @Override
+    public void retryLater(UUID paymentId, Instant due) {
+        jdbc.sql("""
+                update payment set step_due_at = :due, leased_until = null
+                where id = :id and leased_until is not null and step_due_at is not null
+                """).param("due", Row.utc(due)).param("id", paymentId).update();
+        steps.ifAvailable(LeasedSteps::wakeAfterCommit);
+    }
+
+    @Override
     public List<P> lease(Instant now, Duration lease, int limit) {
         return due.lease(now, lease, limit);
     }

@@ -35,6 +35,10 @@ public interface Payments<P extends HeldPayment<P>> {
     /// @param due when its next step is due, if it has one
     void save(P payment, Instant due);
 
+    /// Postpones a leased step whose outcome is unknown, and releases its lease. Does nothing if [#save] has released
+    /// the lease meanwhile, because that made the step due for a reason that the attempt did not see.
+    void retryLater(UUID paymentId, Instant due);
+
     /// Leases at most `limit` due steps to the caller for the duration `lease`, except those of an unavailable
     /// provider. It runs in its own transaction, so that another instance takes over if the caller dies.
     List<P> lease(Instant now, Duration lease, int limit);

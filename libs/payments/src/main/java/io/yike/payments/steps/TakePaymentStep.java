@@ -54,7 +54,7 @@ public final class TakePaymentStep<P extends HeldPayment<P>> {
         P before = payments.lock(leased.id());
         P after = before.transition(response);
         if (after.equals(before)) {
-            payments.save(before, now.plus(RetryBackoff.after(leased.attempts())));
+            payments.retryLater(before.id(), now.plus(RetryBackoff.after(leased.attempts())));
             log.info("Payment {} has no definite outcome yet, attempt {}", leased.id(), leased.attempts());
         } else {
             payments.save(after, now);

@@ -256,6 +256,18 @@ class TakePaymentStepTest {
         assertThat(recorded.outcomes).containsOnly("locked");
     }
 
+    @Test
+    void keepsAWakeUpThatCameDuringAnAttempt() {
+        Rent rent = Rent.of(PENDING);
+        payments.add(rent, NOON);
+        Rent leased = payments.lease(NOON, LEASE, 1).getFirst();
+        payments.save(leased, NOON);
+
+        takePaymentStep().take(leased);
+
+        assertThat(dueAt(rent)).isEqualTo(NOON);
+    }
+
     private static Instant dueAt(Rent rent) {
         return jdbc.sql("select step_due_at from payment where id = :id")
                 .param("id", rent.id())
