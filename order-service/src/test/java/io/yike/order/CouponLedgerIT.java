@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -202,6 +203,20 @@ class CouponLedgerIT extends CouponJourney {
                         restocksAll
                                 ? new Outcome(400, 0, 0, 0, "available")
                                 : new Outcome(2066, 2000, 100, 334, "used"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, '1,2', 0", "1, '2', 3800", ", '1,2', 0", ", '1', 1900"})
+    void aStoreReturnsTheCompensationForGoodsThatItRestocks(@Nullable String refundedItem, String restocked, long kept) {
+        UUID orderId = broughtBack(packedAs(placed(vouchers()), List.of(RICE, MILKS)), "resident");
+        Map<String, Object> refund = Map.of("reason", "goodwill", "bearer", "city");
+        refundedAsPreviewed(asOperator(), orderId, refundedItem == null ? refund : with(refund, "items", List.of(Map.of("itemId", refundedItem))));
+        assertThat(posted(orderId, SHOP, "compensation")).isEqualTo(refundedItem == null ? 5700 : 3800);
+
+        expect(200, api.as(store).post("/v1/orders/" + orderId + "/resale", "{\"lines\": [" + restocked + "]}"));
+
+        assertThat(posted(orderId, SHOP, "compensation")).isEqualTo(kept);
+        assertThat(posted(orderId, "city", "compensation")).isEqualTo(-kept);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.settlement.Resales;
 import io.yike.order.settlement.Resales.Resale;
 import io.yike.order.settlement.SettleOrder;
+import io.yike.order.settlement.SettleOrder.Compensation;
 import io.yike.order.settlement.Shares;
 import io.yike.payments.Money;
 import io.yike.payments.RefundRefusal;
@@ -30,7 +31,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
-/// Refunds the lines of a returned bag that the store can sell again.
+/// Refunds the lines of a returned bag that the store can sell again, and returns what the store got as compensation
+/// for them.
 @Component
 class MarkResaleable {
 
@@ -62,7 +64,7 @@ class MarkResaleable {
         this.settleOrder = settleOrder;
     }
 
-    /// Whether the buyer is still charged for goods in a bag that is at the store, and that it has not checked yet.
+    /// Whether the store is still paid for goods in a bag that is at the store, and that it has not checked yet.
     boolean isPossible(RefundHistory history) {
         Order order = history.order();
         boolean hasLeftStore = order.delivery().isInTransit()
@@ -71,7 +73,7 @@ class MarkResaleable {
                 && Charge.of(order).inFull()
                 && !hasLeftStore
                 && history.resale() == null
-                && (history.refunds().isEmpty() || history.remaining().goods() > 0 || storeLeft(order) > 0);
+                && (history.refunds().isEmpty() || history.remaining().goods() > 0 || storeLeft(order) > 0 || !compensations(history).isEmpty());
     }
 
     /// Marks the lines as resaleable and refunds or waives what is left of their price, in the caller's transaction.
@@ -92,6 +94,7 @@ class MarkResaleable {
         Money storePrice =
                 new Money(charges.storePrice(rest.items(), amount.amount(), storeLeft(order)), amount.currency());
         List<Integer> marked = lines.stream().distinct().sorted().toList();
+        returnCompensations(history, marked);
         if (amount.isPositive() && isPaid(order)) {
             refund(
                     order,
@@ -104,6 +107,28 @@ class MarkResaleable {
             resales.add(orderId, resale, markedBy);
             postRefund.waive(order, resale, clock.instant());
         }
+    }
+
+    private void returnCompensations(RefundHistory history, List<Integer> lines) {
+        RemainingCharges charges = history.remaining();
+        List<Compensation> returned = compensations(history).stream()
+                .map(paid -> new Compensation(
+                        paid.refundId(),
+                        paid.payer(),
+                        new Money(
+                                charges.compensationFor(
+                                        lines,
+                                        history.itemsOf(paid.refundId()),
+                                        paid.amount().amount()),
+                                paid.amount().currency())))
+                .toList();
+        Order order = history.order();
+        settleOrder.compensationsReturned(order.id(), returned, OrderParties.store(order), clock.instant());
+    }
+
+    private List<Compensation> compensations(RefundHistory history) {
+        return settleOrder.compensations(
+                history.order().id(), history.refunds().stream().map(Refund::id).toList());
     }
 
     private long storeLeft(Order order) {

@@ -194,6 +194,26 @@ final class RemainingCharges {
         return Math.clamp(most, 0, withRest);
     }
 
+    /// Returns the part of a refund's compensation that was for these lines, by the store's price of its goods.
+    ///
+    /// @param items the refund's ticked items; empty for a refund of an amount, which is for all goods
+    long compensationFor(List<Integer> lines, List<RefundedItem> items, long compensation) {
+        Map<Integer, Long> amounts = amountsByPosition(items);
+        long ofLines = 0;
+        long ofAll = 0;
+        for (int index = 0; index < bag.size(); index++) {
+            long price = storePriceOf(order, bag.get(index));
+            if (!amounts.isEmpty()) {
+                long paid = goodsItems.get(index).price();
+                Long refunded = amounts.get(index);
+                price = refunded == null ? 0 : paid == 0 ? price : Shares.proRata(price, refunded, paid);
+            }
+            ofAll += price;
+            ofLines += lines.contains(bag.get(index).line()) ? price : 0;
+        }
+        return Shares.proRata(compensation, ofLines, ofAll);
+    }
+
     /// What the store gets for a line of the bag if it is sold.
     static long storePriceOf(Order order, FilledLine line) {
         if (order.buyer().pricedBy() == PricedBy.PLATFORM) {

@@ -154,6 +154,29 @@ public class SettleOrder {
         }
     }
 
+    /// What a party has paid a store for the goods of a refund.
+    public record Compensation(UUID refundId, String payer, Money amount) {}
+
+    /// Returns the compensations that these refunds have posted.
+    public List<Compensation> compensations(UUID orderId, List<UUID> refundIds) {
+        Map<String, List<Entry>> journals = ledger.entries(orderId.toString());
+        return refundIds.stream()
+                .flatMap(refundId -> journals.getOrDefault(kind(REFUND, refundId), List.of()).stream()
+                        .filter(entry -> entry.code().equals(Codes.COMPENSATION)
+                                && entry.amount().amount() < 0)
+                        .map(entry -> new Compensation(
+                                refundId, entry.party(), entry.amount().negated())))
+                .toList();
+    }
+
+    /// Posts that a store returns compensations, because it can sell their goods again.
+    public void compensationsReturned(UUID orderId, List<Compensation> returned, String store, Instant at) {
+        List<Entry> entries = returned.stream()
+                .flatMap(each -> Shares.ofCompensation(each.amount().negated(), each.payer(), store).stream())
+                .toList();
+        post(orderId, GOODS_CHECKED, entries, at);
+    }
+
     /// Returns all entries of an order.
     public List<Entry> entries(UUID orderId) {
         return all(ledger.entries(orderId.toString()));
