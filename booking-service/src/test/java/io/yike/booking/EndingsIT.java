@@ -62,6 +62,17 @@ class EndingsIT extends AtTheDesk {
     }
 
     @Test
+    void aClosureGivesNoReasonForAHoldSoThatNobodyIsNotified() {
+        UUID held = facility.hold(ann, hours(0), hours(1), room(NOTHING));
+        Map<String, Object> retired = TestFacility.profile();
+        retired.put("retired", true);
+
+        ok(edit("/v1/facilities/" + facility.id, retired, 1));
+
+        assertThat(events.await("booking.cancelled.v1", held).path("data").has("reason")).isFalse();
+    }
+
+    @Test
     void retiresAFacilityOrARoomOnlyWithItsBookings() {
         UUID room = room(NOTHING);
         UUID ofRoom = paid(ann, 0, 1, room);

@@ -40,6 +40,7 @@ final class ExpectedBooking {
     private boolean isOverridden;
     private boolean isShelfEmpty;
     private boolean isReportedAbsent;
+    private boolean isOffered;
 
     ExpectedBooking(UUID id, UUID residentId, JsonNode view) {
         this.id = id;
@@ -49,7 +50,9 @@ final class ExpectedBooking {
 
     /// Checks the new events, and then adopts the API's current view of the booking.
     void apply(List<JsonNode> events, JsonNode current, Cause cause, Instant now) {
-        if (cause == Cause.KEEPER || cause == Cause.CLOSURE) {
+        isOffered |= events.stream().anyMatch(event -> event.path("type").asString().equals("booking.offered.v1"));
+        boolean endsMereHold = isMereHold() && current.path("state").asString().equals("cancelled");
+        if ((cause == Cause.KEEPER || cause == Cause.CLOSURE) && !endsMereHold) {
             checkChangeByStaff(events, current);
         }
         worker.apply(events);
@@ -166,11 +169,15 @@ final class ExpectedBooking {
         return isOverridden;
     }
 
+    private boolean isMereHold() {
+        return is("held") && !isOffered;
+    }
+
     private void checkCancellation(long kept, String reason, Cause cause, Instant now) {
         String expectedReason = switch (cause) {
             case RESIDENT -> isConfirmed() ? "withdrawn" : "";
-            case KEEPER -> isReportedAbsent ? "worker_absent" : "cancelled_by_keeper";
-            case CLOSURE -> "closed";
+            case KEEPER -> isMereHold() ? "" : isReportedAbsent ? "worker_absent" : "cancelled_by_keeper";
+            case CLOSURE -> isMereHold() ? "" : "closed";
             case CLOCK -> isVisit() ? "worker_absent" : wasDelayed || isShelfEmpty ? "unavailable" : "no cancellation";
             case UNRELATED -> "no cancellation";
         };

@@ -92,6 +92,16 @@ class PickupSupportIT extends WithBookedPickups {
     }
 
     @Test
+    void aHoldInACancelledSlotIsNotReportedAsTheOperatorsCancellation() {
+        UUID slot = city.slot(Duration.ofDays(2), 1);
+        UUID held = id(city.request(resident, slot, item("sofa", "broken", 1)), "/pickupId");
+
+        ok(city.operator().post(CANCEL_SLOTS, Map.of("slotIds", List.of(slot), "remedy", "cancel")));
+
+        assertThat(event("cancelled", held).has("byOperator")).isFalse();
+    }
+
+    @Test
     void anOperatorCancelsForFreeEvenDuringTheSlot() {
         UUID pickup = city.advanceToSlot(sofas(1, "credit"));
         assertThat(city.resident(resident).get(path(pickup) + "/cancel-terms").text("/cancellable"))

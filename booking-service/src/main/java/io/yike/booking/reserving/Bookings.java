@@ -435,6 +435,13 @@ public class Bookings {
                 .single();
     }
 
+    boolean isWaitingListOffer(UUID bookingId) {
+        return jdbc.sql("select exists (select from waiting where booking_id = :id) as offered")
+                .param("id", bookingId)
+                .query(Row.to(row -> row.flag("offered")))
+                .single();
+    }
+
     /// Whether the resident may cancel, move or miss the booking for free: its unit is unavailable, the keeper chose
     /// its time, or its resource or facility is retired.
     boolean isDisrupted(UUID bookingId) {

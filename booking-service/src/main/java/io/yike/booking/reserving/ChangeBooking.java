@@ -110,7 +110,7 @@ public class ChangeBooking {
         }
     }
 
-    private static @Nullable ChangeReason reason(Booking before, Cause cause, Booking changed, BookingEvent event) {
+    private @Nullable ChangeReason reason(Booking before, Cause cause, Booking changed, BookingEvent event) {
         boolean wasRequested = before.state() instanceof BookingState.Requested;
         // A hold with a consent is still being arranged with the resident, at the counter or by phone.
         boolean isKeepersDecision =
@@ -130,12 +130,17 @@ public class ChangeBooking {
             }
             case CANCELLED ->
                 switch (cause) {
-                    case KEEPER -> isKeepersDecision ? ChangeReason.CANCELLED_BY_KEEPER : null;
-                    case CLOSURE -> ChangeReason.CLOSED;
+                    case KEEPER -> isMereHold(before) ? null : ChangeReason.CANCELLED_BY_KEEPER;
+                    case CLOSURE -> isMereHold(before) ? null : ChangeReason.CLOSED;
                     case NO_SHOW_DEADLINE -> before.isVisit() ? ChangeReason.WORKER_ABSENT : ChangeReason.UNAVAILABLE;
                     case OTHER -> before.findConfirmedTime().isPresent() ? ChangeReason.WITHDRAWN : null;
                 };
             default -> null;
         };
+    }
+
+    /// Whether the resident has neither confirmed the booking nor been offered it, so that its end needs no notice.
+    private boolean isMereHold(Booking booking) {
+        return booking.state() instanceof BookingState.Held && !bookings.isWaitingListOffer(booking.id());
     }
 }

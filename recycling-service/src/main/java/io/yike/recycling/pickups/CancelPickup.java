@@ -79,10 +79,12 @@ public class CancelPickup {
                     credits.lock(pickup.residentId());
                 }
                 settlePickup.settle(cancelled, terms.fee());
+                // The resident is notified of an operator's cancellation, but a mere hold was never a booking.
+                boolean isReported = actor.isStaff() && !(pickup.state() instanceof PickupState.Held);
                 saveCancelled(
                         cancelled,
                         new PickupEvent.Cancelled(
-                                terms.refund(), terms.fee(), PickupState.Cancellation.ASKED, actor.isStaff()),
+                                terms.refund(), terms.fee(), PickupState.Cancellation.ASKED, isReported),
                         now);
                 changes.add(pickupId, PickupChange.Kind.CANCELLED, actor, reason);
                 yield new PickupAnswer.Granted(cancelled);
