@@ -1761,7 +1761,7 @@ components:
           description: The channels on which the city can send announcements.
           items: {$ref: '#/components/schemas/AnnouncementChannel'}
         nextCursor: {type: string, description: The cursor of the next page. Absent on the last page.}
-        emailsPerDay: {type: integer, format: int32, description: The most emails that all announcements together send in 24 hours.}
+        emailsPerDay: {type: integer, format: int32, description: The most emails that all announcements together send in 24 hours. Emergencies are counted apart.}
 
     CurrentAnnouncement:
       type: object

@@ -272,6 +272,27 @@ class AnnouncementsIT extends WebhookTestBase {
         assertThat(mails("mail")).hasSize(1);
     }
 
+    @Test
+    void otherAnnouncementsDoNotUseUpTheEmailsOfAnEmergency() {
+        String earlier = create(Map.of("emergency", false));
+        jdbc.sql("""
+                        insert into announcement_recipient (announcement_id, user_id, outcome, channel, attempted_at)
+                        select :id::uuid, number, 'sent', 'email', :now from generate_series(1, 300) number
+                        """)
+                .param("id", earlier)
+                .param("now", Row.utc(clock.instant()))
+                .update();
+        audience(null, List.of(person("mail")));
+
+        try {
+            sent(create(Map.of("channels", List.of("email"))));
+        } finally {
+            jdbc.sql("delete from announcement where id = :id::uuid").param("id", earlier).update();
+        }
+
+        assertThat(mails("mail")).hasSize(1);
+    }
+
     private Map<String, Object> body(Map<String, Object> changes) {
         Map<String, Object> body = new HashMap<>(Map.of(
                 "audiences",

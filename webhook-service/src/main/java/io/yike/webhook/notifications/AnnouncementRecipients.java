@@ -75,9 +75,13 @@ class AnnouncementRecipients {
                 .update();
     }
 
-    long countSince(Channel channel, Instant since) {
-        return jdbc.sql(
-                        "select count(*) from announcement_recipient where channel = :channel and attempted_at > :since")
+    long countSince(Channel channel, boolean isEmergency, Instant since) {
+        return jdbc.sql("""
+                        select count(*) from announcement_recipient
+                        where channel = :channel and attempted_at > :since
+                            and announcement_id in (select id from announcement where emergency = :emergency)
+                        """)
+                .param("emergency", isEmergency)
                 .param("channel", WireValues.wireValue(channel))
                 .param("since", Row.utc(since))
                 .query(Long.class)

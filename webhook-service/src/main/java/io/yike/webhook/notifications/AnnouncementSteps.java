@@ -124,8 +124,8 @@ public class AnnouncementSteps implements SmartLifecycle {
         var batch = new SendAnnouncement.Batch(
                 announcement,
                 Objects.requireNonNullElse(page.letterhead(), Letterhead.NONE),
-                quota(Channel.WECHAT, settings.wechatAnnouncementsPerDay()),
-                quota(Channel.EMAIL, settings.emailAnnouncementsPerDay()));
+                quota(Channel.WECHAT, announcement, settings.wechatAnnouncementsPerDay()),
+                quota(Channel.EMAIL, announcement, settings.emailAnnouncementsPerDay()));
         List<CompletableFuture<Optional<AttemptOutcome>>> calls = new ArrayList<>();
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(PEOPLE_AT_ONCE, Thread.ofVirtual().factory())) {
@@ -138,9 +138,10 @@ public class AnnouncementSteps implements SmartLifecycle {
         return calls.stream().flatMap(call -> call.join().stream()).toList();
     }
 
-    private AtomicLong quota(Channel channel, int perDay) {
+    /// Emergencies are counted apart, so that other announcements cannot use up their limit.
+    private AtomicLong quota(Channel channel, Announcement announcement, int perDay) {
         return new AtomicLong(
-                perDay - recipients.countSince(channel, clock.instant().minus(Duration.ofDays(1))));
+                perDay - recipients.countSince(channel, announcement.content().isEmergency(), clock.instant().minus(Duration.ofDays(1))));
     }
 
     /// Looks for due announcements after the current transaction commits, or immediately if there is none.

@@ -23,7 +23,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param digestEvery Minimum time between two digests to one operator.
 /// @param announcementsPerMinute Maximum number of people per minute to whom one announcement is sent.
 /// @param wechatAnnouncementsPerDay Maximum number of announcement messages by WeChat in 24 hours.
-/// @param emailAnnouncementsPerDay Maximum number of announcement emails in 24 hours.
+/// @param emailAnnouncementsPerDay Maximum number of announcement emails in 24 hours. Emergencies are counted apart.
 @Validated
 @ConfigurationProperties("yike.notifications")
 public record NotificationSettings(
