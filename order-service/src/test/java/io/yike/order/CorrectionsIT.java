@@ -141,7 +141,9 @@ class CorrectionsIT extends MoneyJourney {
         assertThat(order(orderId).at("/payment/method").asString()).isEqualTo("cash");
         assertThat(fen(asOperator().get("/v1/accounts/" + fleetParty).json(), "cashHeld"))
                 .isEqualTo(2900);
-        awaitField(orderId, "/payment/status", "collected");
+        // The status does not wait for the payment's step.
+        jdbc.sql("update payment set state = 'capturing', step_due_at = '9999-01-01' where order_id = :id").param("id", orderId).update();
+        assertThat(order(orderId).at("/payment/status").asString()).isEqualTo("collected");
         assertThat(fen(money(orderId), "unpaid")).isZero();
     }
 

@@ -169,7 +169,7 @@ class RefundJourneyIT extends Journey {
                         "recipient_code",
                         "collected",
                         Map.of("method", "cash", "amount", yuan(2900))));
-        awaitField(orderId, "/payment/status", "collected");
+        Awaitility.await().until(() -> timeline(orderId).contains("payment.collected"));
 
         String refundId =
                 refund(orderId, partialRefund(650, "item_missing", "store")).text("/refundId");

@@ -59,8 +59,9 @@ final class PaymentViews {
             return paidAlready(payment);
         }
         boolean atTheDoor = payment.method().isAtTheDoor();
-        var view = new PaymentJson(method(payment.method()), status(payment.state(), atTheDoor));
-        return switch (payment.state()) {
+        PaymentState state = atTheDoor ? afterStep(payment.state()) : payment.state();
+        var view = new PaymentJson(method(payment.method()), status(state, atTheDoor));
+        return switch (state) {
             case PaymentState.Pending _, PaymentState.Refused _, PaymentState.Doubtful _, PaymentState.NeverHeld _ ->
                 view;
             case PaymentState.Authorised _,
@@ -75,6 +76,16 @@ final class PaymentViews {
                 captured(view, payment.amount(), refunding.captured(), refunding.refunded(), atTheDoor);
             case PaymentState.Released _ ->
                 atTheDoor ? view : view.authorised(Wire.money(payment.amount())).refunded(Wire.money(payment.amount()));
+        };
+    }
+
+    /// Returns the state of a payment at the door after its pending step. The step only records what has happened, so
+    /// an ended order never shows the payment as due.
+    private static PaymentState afterStep(PaymentState state) {
+        return switch (state) {
+            case PaymentState.Capturing(String id, Money amount) -> new PaymentState.Captured(id, amount);
+            case PaymentState.Releasing(String id) -> new PaymentState.Released(id);
+            default -> state;
         };
     }
 

@@ -69,6 +69,10 @@ class PlanRefund {
         }
         RemainingCharges charges = history.remaining();
         Payment payment = order.payBy() == PaymentMethod.NOTHING ? null : payments.lock(order.id());
+        // Money that was taken at the door shows as collected a moment before it can be refunded.
+        if (payment != null && payment.method().isAtTheDoor() && payment.state() instanceof PaymentState.Capturing) {
+            return new RefundPlan.Forbidden(RefundRefusal.REFUND_IN_PROGRESS);
+        }
         boolean isDebt = UnpaidOrders.isOwedByResident(order, payment);
         Money left = isDebt ? charges.total() : charges.total().min(captured(order, payment));
         boolean hasSubsidyLeft = order.agreement().programme() != null && settleOrder.coupon(order.id()) > 0;
