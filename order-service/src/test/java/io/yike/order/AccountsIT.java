@@ -186,6 +186,29 @@ class AccountsIT extends MoneyJourney {
     }
 
     @Test
+    void listsALateOrderBehindAnotherStoresBacklog() {
+        UUID late = ready(delivery());
+        UUID careless = UUID.randomUUID();
+        jdbc.sql("""
+                        update orders set detail = jsonb_set(detail, '{acceptance,promiseAt}', to_jsonb(:recent::text))
+                        where id = :id;
+                        insert into orders
+                        select twin.* from generate_series(1, 100) number, orders, jsonb_populate_record(orders, jsonb_build_object(
+                            'id', md5(:store || number::text), 'store_id', :store, 'reference', null, 'quote_id', null,
+                            'detail', jsonb_set(detail, '{acceptance,promiseAt}', to_jsonb(:old::text)))) twin
+                        where orders.id = :id
+                        """)
+                .params(Map.of("id", late, "store", careless, "recent", secondsFromNow(-300 * 86_400), "old", secondsFromNow(-301 * 86_400)))
+                .update();
+        try {
+            assertThat(overview().path("attention").findValuesAsString("orderId")).hasSize(100).contains(late.toString());
+        } finally {
+            jdbc.sql("delete from orders where store_id = :store").param("store", careless).update();
+            handedOver(late, null, 400, 0);
+        }
+    }
+
+    @Test
     void sumsUpTheOperatorsDay() {
         JsonNode before = overview();
         UUID punctual = handedOver(ready(inCash()), null, 400, 2900);

@@ -87,9 +87,11 @@ class CalendarFeeds {
     /// Returns the links of these residents and facilities, newest first.
     public List<Link> list(Set<UUID> residents, Set<UUID> facilities) {
         return jdbc.sql("""
-                        select * from calendar_link
-                        where resident_id = any(:residents) or facility_id = any(:facilities)
-                        order by id desc limit 200
+                        select * from (
+                            select * from calendar_link
+                            where resident_id = any(:residents) or facility_id = any(:facilities)
+                            order by revoked, id desc limit 200) listed
+                        order by id desc
                         """)
                 .param("residents", residents.toArray(UUID[]::new))
                 .param("facilities", facilities.toArray(UUID[]::new))

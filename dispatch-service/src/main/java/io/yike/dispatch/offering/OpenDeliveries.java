@@ -27,6 +27,9 @@ public class OpenDeliveries {
 
     private static final int MAX_LISTED = 20;
 
+    /// More are read than listed, because the courier may be unable to take the earliest ones.
+    private static final int MAX_CHECKED = 200;
+
     /// A ready bag without an offer is listed after this time, even if the plan keeps it for a busy courier.
     private static final Duration READY_FOR = Duration.ofMinutes(1);
 
@@ -78,9 +81,10 @@ public class OpenDeliveries {
                                 courier.position().point(),
                                 eligibleCouriers.reachMetres(),
                                 now.plus(settings.assignment().horizon()),
-                                MAX_LISTED)
+                                MAX_CHECKED)
                         .stream()
                         .filter(delivery -> isOpenTo(courier, delivery, now))
+                        .limit(MAX_LISTED)
                         .toList())
                 .orElse(List.of());
     }

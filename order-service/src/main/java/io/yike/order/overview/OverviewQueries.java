@@ -45,6 +45,7 @@ class OverviewQueries {
             where o.placed_at >= :from and o.placed_at < :until and o.agreement ->> 'testRun' is null
             """;
 
+    /// If there are too many items, each store's items of one kind take turns, so that no backlog hides other items.
     private static final String ATTENTION = """
             with open as (
                 select o.id, (o.detail ->> 'readyAt')::timestamptz as ready_at,
@@ -74,15 +75,18 @@ class OverviewQueries {
                 select 'capture_refused', reference::uuid, posted_at,
                     (select -sum(amount)::bigint from ledger_entry where journal_id = j.id and code = 'payment_lost')
                 from ledger_journal j where kind = 'unpaid' and day >= :today::date - 7
-            )
-            select item.*, o.currency, o.detail #>> '{acceptance,storeName}' as store_name, count(*) over () as total,
-                o.detail #>> '{acceptance,storeSecondName}' as store_second_name,
+            ), listed as (
+                select item.*, o.currency, o.detail #>> '{acceptance,storeName}' as store_name,
+                    count(*) over () as total, o.detail #>> '{acceptance,storeSecondName}' as store_second_name,
             """ + PROMISE + """
-                as promise_at
-            from item cross join lateral (select * from orders where id = item.order_id limit 1) o
-            where o.agreement ->> 'testRun' is null
-            order by item.since, item.order_id
-            limit :limit
+                    as promise_at
+                from item cross join lateral (select * from orders where id = item.order_id limit 1) o
+                where o.agreement ->> 'testRun' is null
+                order by row_number() over (partition by item.kind, o.store_id, o.kind order by item.since, o.id),
+                    item.kind not in ('no_courier', 'late'), o.kind = 'counter', item.since, item.order_id
+                limit :limit
+            )
+            select * from listed order by since, order_id
             """;
 
     /// An order as the overview counts it.
@@ -102,7 +106,7 @@ class OverviewQueries {
             boolean immediate,
             long paid) {}
 
-    /// The oldest items that need attention, and the number of all of them.
+    /// The listed items that need attention, and the number of all of them.
     record Attention(List<OverviewAttentionJson> items, long count) {}
 
     private final JdbcClient jdbc;

@@ -84,7 +84,12 @@ public class Prices {
     public List<Price> list(int limit) {
         return jdbc.sql("""
                 SELECT material, per_kilogram, per_piece, currency, lower(valid) AS valid_from, upper(valid) AS valid_until
-                FROM material_price ORDER BY material, valid_from DESC LIMIT :limit
+                FROM (
+                    -- Cuts the oldest prices of each material, and never a whole material.
+                    SELECT * FROM material_price
+                    ORDER BY row_number() OVER (PARTITION BY material ORDER BY lower(valid) DESC), material
+                    LIMIT :limit) listed
+                ORDER BY material, valid_from DESC
                 """).param("limit", limit).query(Row.to(Prices::price)).list();
     }
 
