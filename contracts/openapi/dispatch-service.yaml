@@ -1731,7 +1731,8 @@ components:
           example: {type: 'urn:yike:problem:idempotency_key_reused', title: The Idempotency-Key was used with a different request, status: 422, code: idempotency_key_reused}
     RegistrationRefused:
       description: |-
-        `fleet_not_yours`: a fleet can register couriers only for itself; `idempotency_key_reused`.
+        `fleet_not_yours`: a fleet can register couriers only for itself; `organisation_unknown`: `fleetId` is no fleet, or a
+        retired one; `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2481,6 +2482,7 @@ components:
       properties:
         areas: {type: array, items: {$ref: '#/components/schemas/SupplyArea'}, description: The courier supply of each area.}
         couriersOnShift: {type: integer, format: int32, description: 'Number of couriers on shift in the city, with or without a recent position. A shift does not count after its planned end, or after 8 hours without contact. Absent in responses of earlier releases.'}
+        hasCouriers: {type: boolean, description: 'Whether the city has any courier who is not retired, on shift or not. Absent in responses of earlier releases.'}
     CourierTariffTerms:
       type: object
       additionalProperties: false

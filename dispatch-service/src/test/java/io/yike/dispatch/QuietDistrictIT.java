@@ -141,6 +141,7 @@ class QuietDistrictIT extends Journey {
         assertThat(offer(offerId).path("keptOpen").asBoolean(false)).isTrue();
         clock.advance(Duration.ofHours(8));
         assertThat(couriersOnShift()).isZero();
+        assertThat(town.operator().get("/v1/supply").text("/hasCouriers")).isEqualTo("true");
     }
 
     @Test

@@ -213,6 +213,13 @@ public class Couriers {
                 .list();
     }
 
+    /// Whether any courier is registered and not retired. A store's own staff do not count.
+    public boolean hasAny() {
+        return jdbc.sql("SELECT EXISTS (SELECT FROM courier WHERE NOT retired AND store_id IS NULL)")
+                .query(Boolean.class)
+                .single();
+    }
+
     /// Counts the couriers who are on duty, with or without a recent position.
     public int countOnDuty(Instant now) {
         return jdbc.sql("SELECT count(*) FROM courier WHERE " + ON_DUTY)

@@ -33,6 +33,7 @@ class SupplyController implements SupplyApi {
                                 supply.expectedArrival().toSeconds(),
                                 WireValues.time(supply.at())))
                         .toList())
-                .couriersOnShift(snapshot.couriersOnShift()));
+                .couriersOnShift(snapshot.couriersOnShift())
+                .hasCouriers(snapshot.hasCouriers()));
     }
 }

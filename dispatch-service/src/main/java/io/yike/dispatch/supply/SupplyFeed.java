@@ -42,17 +42,19 @@ public class SupplyFeed {
     /// The supply at one time.
     ///
     /// @param couriersOnShift the couriers on duty in the city; it is counted in PostgreSQL, so zero means none
-    public record Snapshot(Instant at, List<AreaSupply> areas, int couriersOnShift) {}
+    /// @param hasCouriers whether the city has any courier, on shift or not
+    public record Snapshot(Instant at, List<AreaSupply> areas, int couriersOnShift, boolean hasCouriers) {}
 
     private final Couriers couriers;
     private final Supplier<List<Courier>> couriersOnShift;
+    private final Supplier<Boolean> hasCouriers;
     private final FreshPositions positions;
     private final NearbyCouriers nearby;
     private final DispatchSettings settings;
     private final Clock clock;
     // Estimates travel times by straight line, because thousands of pairs are too many for a routing engine.
     private final TravelTimes travelTimes = StraightLineTravelTimes.DEFAULTS;
-    private final AtomicReference<Snapshot> cached = new AtomicReference<>(new Snapshot(Instant.EPOCH, List.of(), 0));
+    private final AtomicReference<Snapshot> cached = new AtomicReference<>(new Snapshot(Instant.EPOCH, List.of(), 0, false));
 
     SupplyFeed(
             Couriers couriers,
@@ -63,6 +65,7 @@ public class SupplyFeed {
             Activity activity) {
         this.couriers = couriers;
         this.couriersOnShift = activity.cacheUntilChange(couriers::listOnShift);
+        this.hasCouriers = activity.cacheUntilChange(couriers::hasAny);
         this.positions = positions;
         this.nearby = nearby;
         this.settings = settings;
@@ -77,8 +80,8 @@ public class SupplyFeed {
         }
         List<Courier> onShift = couriersOnShift.get();
         Snapshot next = onShift.isEmpty()
-                ? new Snapshot(now, List.of(), 0)
-                : new Snapshot(now, count(onShift, now), couriers.countOnDuty(now));
+                ? new Snapshot(now, List.of(), 0, hasCouriers.get())
+                : new Snapshot(now, count(onShift, now), couriers.countOnDuty(now), true);
         cached.set(next);
         return next;
     }

@@ -30,6 +30,8 @@ public class SupplyFeed implements CourierArrivals {
     /// Until when the last report that no courier is on shift is valid.
     private volatile Instant noCourierUntil = Instant.MIN;
 
+    private volatile boolean hasCouriers = true;
+
     SupplyFeed(StoreSettings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
@@ -49,12 +51,17 @@ public class SupplyFeed implements CourierArrivals {
         noCourierUntil = count != null && count == 0 ? clock.instant().plus(settings.supplyValidFor()) : Instant.MIN;
     }
 
+    /// Records whether the city has any courier. It counts only while no courier is reported to be on shift.
+    void updateHasCouriers(boolean hasAny) {
+        hasCouriers = hasAny;
+    }
+
     void update(DeliveryHours hours) {
         deliveryHours = hours;
     }
 
     /// A time slot inside the delivery hours needs no courier on shift yet. Without delivery hours, a slot needs one
-    /// only if it starts within the longest promise.
+    /// only if it starts within the longest promise. A city without any courier has no slots.
     @Override
     public @Nullable PassedOverReason reasonNotToDeliver(Instant orderedAt, @Nullable Window window) {
         DeliveryHours current = deliveryHours;
@@ -66,7 +73,7 @@ public class SupplyFeed implements CourierArrivals {
             return null;
         }
         Instant planned = current.hours() == null ? orderedAt.plus(settings.longestPromise()) : orderedAt;
-        return due.isAfter(planned) ? null : PassedOverReason.NO_COURIER;
+        return hasCouriers && due.isAfter(planned) ? null : PassedOverReason.NO_COURIER;
     }
 
     @Override

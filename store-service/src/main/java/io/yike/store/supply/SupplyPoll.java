@@ -43,6 +43,7 @@ class SupplyPoll extends Loop {
                                 Duration.ofSeconds(area.getExpectedArrivalSeconds()),
                                 area.getAt().toInstant()))
                         .toList());
+                feed.updateHasCouriers(!Boolean.FALSE.equals(supply.getHasCouriers()));
                 feed.updateCouriersOnShift(supply.getCouriersOnShift());
             }
             failing = false;

@@ -72,6 +72,17 @@ class SupplyFeedTest {
         assertThat(feed.reasonNotToDeliver(ten, slot(ten, 60))).isEqualTo(PassedOverReason.OUTSIDE_DELIVERY_HOURS);
     }
 
+    @Test
+    void aCityWithoutAnyCourierHasNoSlots() {
+        Instant ten = Instant.parse("2026-11-23T10:00:00Z");
+        feed.updateCouriersOnShift(0);
+        feed.updateHasCouriers(false);
+        assertThat(feed.reasonNotToDeliver(ten, slot(ten, 600))).isEqualTo(PassedOverReason.NO_COURIER);
+
+        feed.updateHasCouriers(true);
+        assertThat(feed.reasonNotToDeliver(ten, slot(ten, 600))).isNull();
+    }
+
     private static Window slot(Instant from, int inMinutes) {
         Instant start = from.plus(Duration.ofMinutes(inMinutes));
         return new Window(start, start.plus(Duration.ofMinutes(30)));
