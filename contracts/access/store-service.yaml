@@ -170,7 +170,7 @@ store-service:
   listProducts:
     public: buyers browse before they log in; it has prices but no stock figures
   getProductPhoto:
-    public: only photos that a confirmed store shows on an item on sale
+    public: only photos that a confirmed store shows on an item on sale or a licence, until it is retired
   planCart:
     public: guests fill a cart before they log in; it stores nothing and returns no stock figures
   listSellers:

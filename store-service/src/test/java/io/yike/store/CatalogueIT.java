@@ -325,6 +325,11 @@ class CatalogueIT {
         assertThat(api.anonymous().get("/v1/product-photos/" + photo).status()).isEqualTo(200);
         assertThat(photos.keep(Instant.EPOCH.plus(Duration.ofHours(256 + (photo.getLeastSignificantBits() & 255)))))
                 .contains(photo);
+
+        city.operator().put(path + "/standing", Map.of("standing", "retired", "reason", "Closed for good"));
+
+        assertThat(api.anonymous().get("/v1/sellers/" + store).body()).contains("JY-26").doesNotContain(photo.toString());
+        assertThat(api.anonymous().get("/v1/product-photos/" + photo).status()).isEqualTo(404);
     }
 
     @Test

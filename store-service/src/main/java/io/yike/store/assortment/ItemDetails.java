@@ -51,10 +51,11 @@ class ItemDetails {
         return details;
     }
 
-    /// Whether a confirmed store shows the photo on an item that is on sale.
+    /// Whether a confirmed store that is not retired shows the photo on an item that is on sale.
     boolean isPublic(UUID photoId) {
         return jdbc.sql("""
                         SELECT EXISTS (SELECT FROM item JOIN store ON store.id = item.store_id
-                                        WHERE photo_id = :photo AND on_sale AND confirmed_by IS NOT NULL)""").param("photo", photoId).query(Boolean.class).single();
+                                        WHERE photo_id = :photo AND on_sale AND confirmed_by IS NOT NULL
+                                          AND standing <> 'retired')""").param("photo", photoId).query(Boolean.class).single();
     }
 }

@@ -25,11 +25,11 @@ public class LicencePhotos {
         this.photos = photos;
     }
 
-    /// Whether the photo is public already, is in the store's proposal, or is the caller's own.
+    /// Whether the photo is confirmed already, is in the store's proposal, or is the caller's own.
     ///
     /// @param storeId null for a new store
     public boolean mayPublish(UUID photoId, @Nullable UUID storeId) {
-        return isPublic(photoId) || (storeId != null && isProposed(photoId, storeId)) || photos.mayPublish(photoId);
+        return isConfirmed(photoId, true) || (storeId != null && isProposed(photoId, storeId)) || photos.mayPublish(photoId);
     }
 
     private boolean isProposed(UUID photoId, UUID storeId) {
@@ -42,11 +42,21 @@ public class LicencePhotos {
                 .single();
     }
 
-    /// Whether an operator has confirmed the photo as the picture of a licence.
+    /// Whether an operator has confirmed the photo as the picture of a licence, and its store is not retired.
     public boolean isPublic(UUID photoId) {
+        return isConfirmed(photoId, false);
+    }
+
+    private boolean isConfirmed(UUID photoId, boolean includesRetired) {
         return jdbc.sql("""
-                        SELECT EXISTS (SELECT FROM store WHERE registration_photo_id = :photo
-                                           OR licences @> jsonb_build_array(jsonb_build_object('photoId', :photo)))""").param("photo", photoId).query(Boolean.class).single();
+                        SELECT EXISTS (SELECT FROM store
+                                        WHERE (:retired OR standing <> 'retired')
+                                          AND (registration_photo_id = :photo
+                                               OR licences @> jsonb_build_array(jsonb_build_object('photoId', :photo))))""")
+                .param("retired", includesRetired)
+                .param("photo", photoId)
+                .query(Boolean.class)
+                .single();
     }
 
     @Bean

@@ -37,18 +37,22 @@ public final class ProfileWire {
 
     private ProfileWire() {}
 
-    /// Returns the part of the profile that is public.
+    /// Returns the part of the profile that is public. That excludes the pictures of a retired store's licences.
     ///
     /// @param seller the store's current or former details
     public static SellerJson seller(Store store, Seller seller) {
         Profile profile = store.profile();
+        List<HeldLicenceJson> licences = licences(profile.licences());
+        if (store.isRetired()) {
+            licences.forEach(licence -> licence.setPhotoId(null));
+        }
         return new SellerJson()
                 .storeId(store.id())
                 .name(seller.name())
                 .secondName(seller.names().secondName())
                 .legalName(seller.names().legalName())
                 .registrationNumber(seller.names().registrationNumber())
-                .registrationPhotoId(seller.names().registrationPhotoId())
+                .registrationPhotoId(store.isRetired() ? null : seller.names().registrationPhotoId())
                 .address(seller.address())
                 .secondAddress(seller.names().secondAddress())
                 .point(Wire.point(profile.point()))
@@ -61,7 +65,7 @@ public final class ProfileWire {
                         .toList())
                 .sendsParcels(profile.sendsParcels() ? Boolean.TRUE : null)
                 .retired(store.isRetired() ? Boolean.TRUE : null)
-                .licences(licences(profile.licences()));
+                .licences(licences);
     }
 
     /// Returns true for an unattended store, and otherwise null, so that the JSON field is omitted.
