@@ -274,6 +274,7 @@ services:
       YIKE_DISPATCH_PAY_BASE:
       YIKE_DISPATCH_PAY_PER_KILOMETRE:
       YIKE_REDIS_URL: redis://redis:6379
+      YIKE_IDENTITY_SERVICE_URIS: http://identity-service:8080
       YIKE_ORDER_SERVICE_URIS: http://order-service:8080
       YIKE_BOOKING_SERVICE_URIS: http://booking-service:8080
       YIKE_ROUTING_ENGINE: ${YIKE_ROUTING_ENGINE:-streets}
@@ -348,6 +349,7 @@ services:
       YIKE_ROUTING_ENGINE: ${YIKE_ROUTING_ENGINE:-streets}
       YIKE_ROUTING_ENGINE_URL: ${YIKE_ROUTING_ENGINE_URL:-}
       YIKE_STREETS: /var/lib/yike/map
+      YIKE_IDENTITY_SERVICE_URIS: http://identity-service:8080
       YIKE_ORDER_SERVICE_URIS: http://order-service:8080
       YIKE_PAYMENT_PROVIDER: ${YIKE_PAYMENT_PROVIDER:-http}
       YIKE_PAYMENT_PROVIDER_URL: ${YIKE_PAYMENT_PROVIDER_URL:-http://127.0.0.1:8090}

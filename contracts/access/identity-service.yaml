@@ -49,7 +49,7 @@ identity-service:
     any: {operator: manages organisations}
   getOrganisation:
     own: {platform: is the organisation, chain: is the organisation, fleet: is the organisation}
-    any: {operator: manages organisations}
+    any: {operator: manages organisations, service: checks that a party who pays or is paid exists}
   editOrganisation:
     any: {operator: decides which parties an organisation may assign}
   createClient:

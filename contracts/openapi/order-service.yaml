@@ -3841,6 +3841,7 @@ components:
     ProgrammeRefused:
       description: >-
         `duplicate_sku`: a good is listed twice. `range_not_possible`: `until` is before `from`. `programme_fixed`: `platformId` and `period` cannot change.
+        `organisation_unknown`: `platformId` is no platform, or a retired one. `store_unknown`: a store does not exist.
         `currency_mismatch`, `idempotency_key_reused`.
       content:
         application/problem+json:
@@ -3880,7 +3881,7 @@ components:
         `range_not_possible`: `until` is before `from` or today, or more than 366 days after `from`, or `from` is more than 366 days ahead.
         `store_unknown`: a store does not exist, or the caller does not act for it. `one_store_only`: a campaign that a store pays for has that
         store and no other. `payer_not_possible`: only an operator can make the city or a sponsor pay. `quantity_below_taken`: `detail` gives the least
-        quantity. `idempotency_key_reused`.
+        quantity. `organisation_unknown`: the sponsor is no platform, or a retired one. `idempotency_key_reused`.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -5755,7 +5756,7 @@ components:
         hours: {type: array, items: {$ref: '#/components/schemas/OverviewHour'}, description: "One entry for each hour from 0 to 23."}
         stores: {type: array, items: {$ref: '#/components/schemas/OverviewStore'}, description: "By store, most orders first."}
         areas: {type: array, items: {$ref: '#/components/schemas/OverviewArea'}, description: "By destination, most orders first."}
-        attention: {type: array, items: {$ref: '#/components/schemas/OverviewAttention'}, description: "What needs attention now, whatever the day. Oldest first, at most 100."}
+        attention: {type: array, items: {$ref: '#/components/schemas/OverviewAttention'}, description: "What needs attention now, whatever the day. Oldest first, at most 100. If there are more, the oldest of each kind and store are listed, so that one backlog hides nothing else."}
         attentionCount: {type: integer, format: int64, description: "The number of such items, including those not listed."}
     OverviewFigures:
       type: object

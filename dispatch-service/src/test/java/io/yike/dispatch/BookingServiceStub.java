@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// A stub of booking-service's API for the codes and opening of locker cells. A test sets the response for each hold.
-/// It also answers the only request to store-service.
+/// It also answers the only requests to store-service and identity-service.
 final class BookingServiceStub {
 
     /// The stubbed response for a hold.
@@ -49,6 +49,10 @@ final class BookingServiceStub {
 
     void onStore(Object storeId, String body) {
         replies.put("/v1/stores/" + storeId, new Reply(200, body));
+    }
+
+    void onOrganisation(Object id, int status, String kind) {
+        replies.put("/v1/organisations/" + id, new Reply(status, "{\"kind\": \"" + kind + "\"}"));
     }
 
     private void answer(HttpExchange exchange) throws IOException {

@@ -19,6 +19,16 @@ import tools.jackson.databind.JsonNode;
 class CouriersIT extends Journey {
 
     @Test
+    void refusesAFleetThatDoesNotExist() {
+        Map<String, Object> courier = Map.of("name", "Li Na", "fleetId", town.fleetId);
+
+        BOOKINGS.onOrganisation(town.fleetId, 404, "fleet");
+        assertThat(town.operator().post("/v1/couriers", courier).code()).isEqualTo("organisation_unknown");
+        BOOKINGS.onOrganisation(town.fleetId, 200, "platform");
+        assertThat(town.operator().post("/v1/couriers", courier).code()).isEqualTo("organisation_unknown");
+    }
+
+    @Test
     void theRecipientCodeOfATestOrderIsAllZeros() {
         String path = "/v1/deliveries/5a9d0000-0000-4000-8000-000000000001/recipient-code";
 

@@ -114,6 +114,7 @@ class DispatchAccessIT extends Journey {
         Caller fleet = Tokens.caller(Role.FLEET, "fleet:" + town.fleetId);
         Map<String, Object> registration =
                 Map.of("name", "Zhang Wei", "phone", "+8613800000001", "fleetId", town.fleetId);
+        BOOKINGS.onOrganisation(town.fleetId, 200, "fleet");
         walk.on("registerCourier")
                 .as(
                         Role.FLEET,

@@ -23,6 +23,7 @@ abstract class Journey {
     static void otherServices(DynamicPropertyRegistry properties) {
         properties.add("YIKE_BOOKING_SERVICE_URIS", BOOKINGS::uri);
         properties.add("YIKE_STORE_SERVICE_URIS", BOOKINGS::uri);
+        properties.add("YIKE_IDENTITY_SERVICE_URIS", BOOKINGS::uri);
     }
 
     @Autowired

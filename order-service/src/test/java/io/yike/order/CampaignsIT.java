@@ -1,6 +1,7 @@
 package io.yike.order;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
@@ -82,6 +83,32 @@ class CampaignsIT extends CouponJourney {
                         .code())
                 .isEqualTo("one_store_only");
         expect(404, clerk.get(campaign(vouchers()) + "/report"));
+    }
+
+    @Test
+    void refusesAPayerThatIsNoActivePlatform() {
+        for (var answer : List.of(aResponse().withStatus(404), okJson("{\"kind\": \"fleet\"}"), okJson("{\"kind\": \"platform\", \"retiredAt\": \"2026-01-01T00:00:00Z\"}"))) {
+            otherServices.stubFor(get(urlPathEqualTo("/v1/organisations/" + platformId)).willReturn(answer));
+
+            assertThat(creating(asOperator(), vouchers())).isEqualTo("organisation_unknown payer");
+            assertThat(asOperator().post("/v1/programmes", meals()).code()).isEqualTo("organisation_unknown");
+        }
+    }
+
+    @Test
+    void aVoucherCountsForEveryNumberOfTheAccount() {
+        String campaign = campaign(vouchers());
+        UUID withSecondNumber = UUID.randomUUID();
+        otherServices.stubFor(get(urlPathEqualTo("/v1/reach"))
+                .withQueryParam("party", equalTo("resident:" + linId))
+                .willReturn(okJson("""
+                        {"people": [{"language": "zh", "phone": "+8613900000001"}], "deskIdentity": "+8613900000002"}
+                        """)));
+        hasPhone(withSecondNumber, "+8613900000002");
+
+        assertThat(taking(lin, campaign).status()).isLessThan(300);
+
+        assertThat(taking(residentWith(withSecondNumber), campaign).code()).isEqualTo("already_taken");
     }
 
     @Test

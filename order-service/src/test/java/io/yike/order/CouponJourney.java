@@ -5,7 +5,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
-import static com.github.tomakehurst.wiremock.client.WireMock.urlPathMatching;
 
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,11 +32,6 @@ abstract class CouponJourney extends ProgrammeJourney {
 
     protected final UUID linId = UUID.randomUUID();
     protected final Caller lin = residentWith(linId);
-
-    @BeforeEach
-    void everyStoreExists() {
-        stores.stubFor(get(urlPathMatching("/v1/stores/[^/]+")).willReturn(okJson("{\"name\": \"Corner shop\"}")));
-    }
 
     protected static Caller residentWith(UUID id) {
         return Tokens.caller(Role.RESIDENT, "resident:" + id);

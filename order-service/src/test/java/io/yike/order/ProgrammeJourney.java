@@ -1,8 +1,10 @@
 package io.yike.order;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathMatching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 
 /// Sets up programmes, whose office is the test's platform, at a canteen with lunch for 12.00 and rice for 30.00.
 abstract class ProgrammeJourney extends RoundJourney {
@@ -32,6 +35,11 @@ abstract class ProgrammeJourney extends RoundJourney {
                 {"serviceable": true, "storeId": "%s", "distanceMetres": 420, "promiseSeconds": 540,
                  "candidates": [], "lines": [%s]}
                 """.formatted(STORE, lines))));
+    }
+
+    @BeforeEach
+    void everyStoreExists() {
+        stores.stubFor(get(urlPathMatching("/v1/stores/[^/]+")).willReturn(okJson("{\"name\": \"Corner shop\"}")));
     }
 
     protected Map<String, Object> terms(String period, List<Map<String, Object>> goods) {

@@ -37,7 +37,7 @@ public final class ApiTypes {
             "booking", List.of("Cells"),
             "dispatch",
                     List.of("Codes", "Couriers", "Deliveries", "DeliveryStops", "Positions", "SharedPhotos", "Supply"),
-            "identity", List.of("PartyReach", "ResidentContacts"),
+            "identity", List.of("Organisations", "PartyReach", "ResidentContacts"),
             "order", List.of("Orders", "Recipients"),
             "store", List.of("Catalogue", "Routings", "Serviceability", "Stores"));
 

@@ -61,6 +61,10 @@ public class Authorities {
         return callers.get().has(Role.OPERATOR);
     }
 
+    public boolean isService() {
+        return callers.get().has(Role.SERVICE);
+    }
+
     private static List<UUID> partyIds(Caller caller) {
         return Arrays.stream(OrganisationKind.values())
                 .flatMap(kind -> caller.idsOf(kind.partyKind()).stream())

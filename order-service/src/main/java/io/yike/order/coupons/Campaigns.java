@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -132,15 +133,22 @@ public class Campaigns {
                 .list();
     }
 
-    /// Records that a phone number takes a voucher.
+    /// Records that an account's phone numbers take a voucher. The caller must have locked the campaign.
     ///
-    /// @return false if the number has taken one already
-    boolean addPhone(UUID id, String phone) {
+    /// @return false, with nothing recorded, if one of the numbers has taken one already
+    boolean addPhones(UUID id, Set<String> phones) {
         return jdbc.sql("""
+                        with hashed as (
+                            select sha256(phone_key || convert_to(phone, 'UTF8')) as phone_hash
+                            from campaign, unnest(:phones::text[]) phone where id = :id)
                         insert into campaign_phone (campaign_id, phone_hash)
-                        select id, sha256(phone_key || convert_to(:phone, 'UTF8')) from campaign where id = :id
-                        on conflict do nothing
-                        """).param("id", id).param("phone", phone).update() == 1;
+                        select :id, phone_hash from hashed
+                        where not exists (select from campaign_phone join hashed using (phone_hash) where campaign_id = :id)
+                        """)
+                        .param("id", id)
+                        .param("phones", phones.toArray(String[]::new))
+                        .update()
+                > 0;
     }
 
     /// Deletes the hashed phone numbers of the campaigns that have ended.

@@ -10,9 +10,9 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -63,8 +63,8 @@ public class TakeCoupon {
     /// The first checks need no lock, so that the rush after the last coupon waits neither for the campaign nor for
     /// identity-service.
     ///
-    /// @param verifiedPhone requests the resident's phone number, if the campaign needs it
-    public Answer take(UUID campaignId, UUID residentId, Supplier<Optional<String>> verifiedPhone) {
+    /// @param verifiedPhones requests all of the resident's phone numbers, if the campaign needs one
+    public Answer take(UUID campaignId, UUID residentId, Supplier<Set<String>> verifiedPhones) {
         Instant now = clock.instant();
         // The campaign is read first, so that a repeated request finds the coupon that made it run out.
         Campaign campaign = campaigns.find(campaignId, now).orElse(null);
@@ -78,21 +78,21 @@ public class TakeCoupon {
         if (campaign.terms().customersOnly() && !campaigns.hasCustomer(campaign, residentId)) {
             return Answer.Denied.CUSTOMERS_ONLY;
         }
-        String phone = campaign.needsPhone() ? verifiedPhone.get().orElse(null) : null;
-        if (campaign.needsPhone() && phone == null) {
+        Set<String> phones = campaign.needsPhone() ? verifiedPhones.get() : Set.of();
+        if (campaign.needsPhone() && phones.isEmpty()) {
             return Answer.Denied.PHONE_REQUIRED;
         }
-        return Objects.requireNonNull(transactions.execute(_ -> issue(campaignId, residentId, phone)));
+        return Objects.requireNonNull(transactions.execute(_ -> issue(campaignId, residentId, phones)));
     }
 
-    private Answer issue(UUID campaignId, UUID residentId, @Nullable String phone) {
+    private Answer issue(UUID campaignId, UUID residentId, Set<String> phones) {
         Instant now = clock.instant();
         Campaign campaign = campaigns.lock(campaignId, now);
         Optional<Answer> decided = findTakenOrClosed(campaign, residentId, now);
         if (decided.isPresent()) {
             return decided.get();
         }
-        if (phone != null && !campaigns.addPhone(campaignId, phone)) {
+        if (!phones.isEmpty() && !campaigns.addPhones(campaignId, phones)) {
             return Answer.Denied.PHONE_HAS_TAKEN;
         }
         LocalDate lastDay = campaign.lastDayIfTakenOn(LocalDate.ofInstant(now, zone));

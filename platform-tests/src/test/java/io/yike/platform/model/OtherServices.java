@@ -35,6 +35,7 @@ final class OtherServices implements AutoCloseable {
         serve("/oauth2/jwks", Map.of("keys", List.of(Map.of("kty", "RSA", "e", "AQAB", "n", modulus))));
         serve("/oauth2/token", Map.of("access_token", token("service"), "token_type", "Bearer", "expires_in", 86_400));
         serve("/v1/residents", Map.of("items", List.of()));
+        serve("/v1/organisations", Map.of("kind", "platform"));
         serve("/v1/mandates", Map.of("items", List.of()));
         // The URI names the resident, so each resident has a phone number of their own.
         serve("/v1/reach", uri -> Map.of("people", List.of(Map.of("language", "en", "phone", uri.toString()))));

@@ -76,6 +76,7 @@ class CouriersController implements CouriersApi {
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final Clock clock;
+    private final KnownFleets knownFleets;
 
     CouriersController(
             Couriers couriers,
@@ -91,7 +92,7 @@ class CouriersController implements CouriersApi {
             WhereToWait whereToWait,
             Idempotency idempotency,
             CurrentCaller currentCaller,
-            Clock clock) {
+            Clock clock, KnownFleets knownFleets) {
         this.couriers = couriers;
         this.access = access;
         this.registerCourier = registerCourier;
@@ -106,12 +107,17 @@ class CouriersController implements CouriersApi {
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.clock = clock;
+        this.knownFleets = knownFleets;
     }
 
     @Override
     public ResponseEntity<CourierJson> registerCourier(String idempotencyKey, NewCourierJson request) {
         Caller caller = currentCaller.get();
         caller.require(Role.FLEET, Role.OPERATOR, Role.SERVICE);
+        UUID fleetId = request.getFleetId();
+        if (fleetId != null && caller.has(Role.OPERATOR)) {
+            knownFleets.require(fleetId);
+        }
         return idempotency.once("registerCourier", idempotencyKey, request, CourierJson.class, () -> {
             var courier = registerCourier.register(
                     Stripped.text(request.getName(), "name"),

@@ -95,10 +95,10 @@ class OrganisationsController implements OrganisationsApi {
 
     @Override
     public ResponseEntity<OrganisationJson> getOrganisation(UUID organisationId) {
-        Authority authority = authorities.requireOperatorOrOwner();
+        Authority authority = authorities.isService() ? null : authorities.requireOperatorOrOwner();
         return toResponse(organisations
                 .find(organisationId)
-                .filter(found -> authority.mayAccess(found.id()))
+                .filter(found -> authority == null || authority.mayAccess(found.id()))
                 .orElseThrow(() -> new ProblemException(Problem.notFound())));
     }
 

@@ -17,11 +17,14 @@ import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
+import io.yike.kit.security.Party;
+import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.coupons.CampaignReports;
 import io.yike.order.coupons.Campaigns;
 import io.yike.order.coupons.domain.Campaign;
+import io.yike.order.parties.KnownParties;
 import io.yike.order.wire.Wire;
 import java.net.URI;
 import java.time.Clock;
@@ -40,7 +43,7 @@ class CampaignsController implements CampaignsApi {
     private final Campaigns campaigns;
     private final CampaignReports reports;
     private final CampaignAccess access;
-    private final CampaignStores stores;
+    private final KnownParties parties;
     private final Idempotency idempotency;
     private final TransactionTemplate transactions;
     private final OrderSettings settings;
@@ -51,7 +54,7 @@ class CampaignsController implements CampaignsApi {
             Campaigns campaigns,
             CampaignReports reports,
             CampaignAccess access,
-            CampaignStores stores,
+            KnownParties parties,
             Idempotency idempotency,
             TransactionTemplate transactions,
             OrderSettings settings,
@@ -60,7 +63,7 @@ class CampaignsController implements CampaignsApi {
         this.campaigns = campaigns;
         this.reports = reports;
         this.access = access;
-        this.stores = stores;
+        this.parties = parties;
         this.idempotency = idempotency;
         this.transactions = transactions;
         this.settings = settings;
@@ -71,7 +74,10 @@ class CampaignsController implements CampaignsApi {
     @Override
     public ResponseEntity<CampaignJson> createCampaign(String idempotencyKey, NewCampaignJson request) {
         Caller caller = access.organiser();
-        stores.requireKnown(caller, request.getStoreIds(), List.of());
+        parties.requireStores(caller, request.getStoreIds(), List.of());
+        if (caller.has(Role.OPERATOR)) {
+            Party.find(request.getPayer()).ifPresent(sponsor -> parties.requirePlatform(UUID.fromString(sponsor.id()), "payer"));
+        }
         return idempotency.once("createCampaign", idempotencyKey, request, CampaignJson.class, () -> {
             Campaign campaign = CampaignForms.campaign(ids.next(), request, caller, settings, clock.instant());
             campaigns.add(campaign);
@@ -112,7 +118,7 @@ class CampaignsController implements CampaignsApi {
         Campaign read = access.editable(caller, campaignId);
         FixedFields.requireUnchanged(
                 view(read), "payer", "amount", "minimum", "from", "until", "validDays", "customersOnly", "festivalId");
-        stores.requireKnown(caller, request.getStoreIds(), read.settings().storeIds());
+        parties.requireStores(caller, request.getStoreIds(), read.settings().storeIds());
         transactions.executeWithoutResult(_ -> {
             Campaign before = campaigns.lock(campaignId, clock.instant());
             Campaign.Settings edited = CampaignForms.settings(request, before);

@@ -29,6 +29,7 @@ import io.yike.order.wire.ChainStores;
 import io.yike.order.wire.Wire;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -76,7 +77,7 @@ class CouponsController implements CouponsApi {
                 .orElseThrow(() -> residentId == null
                         ? Wire.refused("resident_required", "The resident must be specified", "residentId")
                         : Wire.refused("resident_unknown", "No such resident", "residentId"));
-        return switch (takeCoupon.take(campaignId, holder, () -> findVerifiedPhone(holder))) {
+        return switch (takeCoupon.take(campaignId, holder, () -> findVerifiedPhones(holder))) {
             case TakeCoupon.Answer.Taken(Coupon coupon) -> ResponseEntity.ok(view(coupon));
             case TakeCoupon.Answer.NotRunning(var state) ->
                 throw new ProblemException(
@@ -148,15 +149,20 @@ class CouponsController implements CouponsApi {
                 .collect(Collectors.toSet());
     }
 
-    /// Requests the phone number from identity-service, or else what staff recorded at the desk. If that service is
-    /// unavailable, the request fails with 503.
-    private Optional<String> findVerifiedPhone(UUID residentId) {
-        var reach = Objects.requireNonNull(
-                identity.getPartyReach("resident:" + residentId).getBody());
-        return reach.getPeople().stream()
+    /// Requests the resident's phone numbers from identity-service, with the one that staff recorded at the desk. If
+    /// that service is unavailable, the request fails with 503.
+    private Set<String> findVerifiedPhones(UUID residentId) {
+        String party = "resident:" + residentId;
+        var reach = Objects.requireNonNull(identity.getPartyReach(party).getBody());
+        Set<String> phones = reach.getPeople().stream()
                 .flatMap(person -> Optional.ofNullable(person.getPhone()).stream())
-                .findFirst()
-                .or(() -> Optional.ofNullable(reach.getDeskIdentity()));
+                .collect(Collectors.toCollection(HashSet::new));
+        String atDesk = reach.getDeskIdentity();
+        // Without a number at the desk, the party stands in for one.
+        if (atDesk != null && (phones.isEmpty() || !atDesk.equals(party))) {
+            phones.add(atDesk);
+        }
+        return phones;
     }
 
     private CouponJson view(Coupon coupon) {

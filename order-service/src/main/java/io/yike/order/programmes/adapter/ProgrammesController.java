@@ -24,6 +24,7 @@ import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
+import io.yike.order.parties.KnownParties;
 import io.yike.order.programmes.ProgrammeUses;
 import io.yike.order.programmes.Programmes;
 import io.yike.order.programmes.domain.Programme;
@@ -56,6 +57,7 @@ class ProgrammesController implements ProgrammesApi {
     private final Ids ids;
     private final Clock clock;
     private final String currency;
+    private final KnownParties parties;
 
     ProgrammesController(
             Programmes programmes,
@@ -65,7 +67,7 @@ class ProgrammesController implements ProgrammesApi {
             CurrentCaller currentCaller,
             Ids ids,
             Clock clock,
-            OrderSettings settings) {
+            OrderSettings settings, KnownParties parties) {
         this.programmes = programmes;
         this.uses = uses;
         this.access = access;
@@ -74,11 +76,14 @@ class ProgrammesController implements ProgrammesApi {
         this.ids = ids;
         this.clock = clock;
         this.currency = settings.currency();
+        this.parties = parties;
     }
 
     @Override
     public ResponseEntity<ProgrammeJson> createProgramme(String idempotencyKey, ProgrammeTermsJson request) {
         currentCaller.get().require(Role.OPERATOR);
+        parties.requirePlatform(request.getPlatformId(), "platformId");
+        parties.requireStores(currentCaller.get(), request.getStoreIds(), List.of());
         return idempotency.once("createProgramme", idempotencyKey, request, ProgrammeJson.class, () -> {
             Programme programme = programme(ids.next(), request, null, 1, clock.instant());
             programmes.save(programme);
@@ -123,6 +128,7 @@ class ProgrammesController implements ProgrammesApi {
                     "The office and the period of a programme cannot change",
                     after.period() == before.period() ? "platformId" : "period");
         }
+        parties.requireStores(currentCaller.get(), request.getStoreIds(), before.storeIds());
         if (!EntityTag.matches(ifMatch, before.version()) || !programmes.save(after)) {
             throw new ProblemException(Problem.stale("programme"));
         }
