@@ -224,6 +224,21 @@ channels:
     messages:
       WebhookEndpointTested: {$ref: '#/components/messages/WebhookEndpointTested'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  PhotoReleasedByOrder:
+    address: photo.released_by_order.v1
+    messages:
+      PhotoReleasedByOrder: {$ref: '#/components/messages/PhotoReleasedByOrder'}
+    bindings: {$ref: '#/components/channelBindings/events'}
+  PhotoReleasedByBooking:
+    address: photo.released_by_booking.v1
+    messages:
+      PhotoReleasedByBooking: {$ref: '#/components/messages/PhotoReleasedByBooking'}
+    bindings: {$ref: '#/components/channelBindings/events'}
+  PhotoReleasedByRecycling:
+    address: photo.released_by_recycling.v1
+    messages:
+      PhotoReleasedByRecycling: {$ref: '#/components/messages/PhotoReleasedByRecycling'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   ResidentErased:
     address: resident.erased.v1
     messages:
@@ -1296,6 +1311,39 @@ operations:
     channel: {$ref: '#/channels/DeliveryIncidentResolved'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
+  orderSendsPhotoReleasedByOrder:
+    action: send
+    description: order-service publishes `photo.released_by_order.v1`.
+    channel: {$ref: '#/channels/PhotoReleasedByOrder'}
+    tags: [{name: order-service}]
+  dispatchReceivesPhotoReleasedByOrder:
+    action: receive
+    description: dispatch-service consumes `photo.released_by_order.v1`.
+    channel: {$ref: '#/channels/PhotoReleasedByOrder'}
+    tags: [{name: dispatch-service}]
+    bindings: {$ref: '#/components/operationBindings/dispatch'}
+  bookingSendsPhotoReleasedByBooking:
+    action: send
+    description: booking-service publishes `photo.released_by_booking.v1`.
+    channel: {$ref: '#/channels/PhotoReleasedByBooking'}
+    tags: [{name: booking-service}]
+  dispatchReceivesPhotoReleasedByBooking:
+    action: receive
+    description: dispatch-service consumes `photo.released_by_booking.v1`.
+    channel: {$ref: '#/channels/PhotoReleasedByBooking'}
+    tags: [{name: dispatch-service}]
+    bindings: {$ref: '#/components/operationBindings/dispatch'}
+  recyclingSendsPhotoReleasedByRecycling:
+    action: send
+    description: recycling-service publishes `photo.released_by_recycling.v1`.
+    channel: {$ref: '#/channels/PhotoReleasedByRecycling'}
+    tags: [{name: recycling-service}]
+  dispatchReceivesPhotoReleasedByRecycling:
+    action: receive
+    description: dispatch-service consumes `photo.released_by_recycling.v1`.
+    channel: {$ref: '#/channels/PhotoReleasedByRecycling'}
+    tags: [{name: dispatch-service}]
+    bindings: {$ref: '#/components/operationBindings/dispatch'}
   orderSendsResidentErased:
     action: send
     description: order-service publishes `resident.erased.v1`.
@@ -2840,6 +2888,45 @@ components:
               properties:
                 type: {const: webhook.endpoint_tested.v1}
                 data: {$ref: './events/webhook.endpoint_tested.v1.schema.json'}
+    PhotoReleasedByOrder:
+      name: photo.released_by_order.v1
+      title: order-service no longer needs a photo
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: photo.released_by_order.v1}
+                data: {$ref: './events/photo.released_by_order.v1.schema.json'}
+    PhotoReleasedByBooking:
+      name: photo.released_by_booking.v1
+      title: booking-service no longer needs a photo
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: photo.released_by_booking.v1}
+                data: {$ref: './events/photo.released_by_booking.v1.schema.json'}
+    PhotoReleasedByRecycling:
+      name: photo.released_by_recycling.v1
+      title: recycling-service no longer needs a photo
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: photo.released_by_recycling.v1}
+                data: {$ref: './events/photo.released_by_recycling.v1.schema.json'}
     ResidentErased:
       name: resident.erased.v1
       title: A resident's data must be erased

@@ -69,6 +69,7 @@
         <directory>${project.basedir}</directory>
         <includes>
           <include>asyncapi.yaml</include>
+          <include>free-text.yaml</include>
         </includes>
         <targetPath>io/yike/contracts</targetPath>
       </resource>

@@ -4934,7 +4934,9 @@ components:
         pickupId: {type: string, format: uuid, description: 'The pickup that the waste came from, if any.'}
         acceptedGrams: {type: integer, format: int64, description: 'Accepted weight, in grams.'}
         refusedGrams: {type: integer, format: int64, description: 'Refused weight, in grams.'}
-        reason: {type: string, description: Why waste was refused.}
+        reason: {type: string, description: 'Why waste was refused. A new entry of a pickup has a fixed text here, and the typed one in `note`.'}
+        note: {type: string, description: 'The reason that staff typed for an entry of a pickup. It is not covered by `hash`, and is erased with the resident.'}
+        redacted: {type: boolean, description: 'Whether `reason` was a typed text that has been erased with the resident. `hash` is unchanged and still links the entry to later ones, but cannot be recomputed. Default: false.'}
         proof: {type: string, description: Reference to a proof in the object store.}
         place: {$ref: '#/components/schemas/GeoPoint', description: Location of the hand-over.}
         at: {type: string, format: date-time, description: Time of the hand-over.}

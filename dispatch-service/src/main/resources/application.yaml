@@ -42,6 +42,9 @@ yike:
       - order.postponed.v1
       - cell.opened.v1
       - resident.erased.v1
+      - photo.released_by_order.v1
+      - photo.released_by_booking.v1
+      - photo.released_by_recycling.v1
   services:
     uris:
       booking-service: ${YIKE_BOOKING_SERVICE_URIS:http://127.0.0.1:8085}

@@ -25,14 +25,14 @@ function partyText(certificate, party) {
  */
 const entryRow = (
   certificate,
-  { at, giver, taker, item, secondItem, acceptedGrams, refusedGrams, reason, hash, reversesEntryId },
+  { at, giver, taker, item, secondItem, acceptedGrams, refusedGrams, reason, note, hash, reversesEntryId },
 ) =>
   html`<li>
     <p class="grow">
       <small>${formatLongDay(localDate(at))} ${formatTime(at)}</small
       ><b>${partyText(certificate, giver)} → ${partyText(certificate, taker)}</b>
       ${inLanguage(item, secondItem) || texts.wholeLoad} · ${weight(acceptedGrams)}
-      ${reversesEntryId ? html`<small>${texts.reversal(reason ?? '')}</small>` : refusedGrams ? html`<small>${texts.refusedWeight(weight(refusedGrams), reason ?? '')}</small>` : nothing}
+      ${reversesEntryId ? html`<small>${texts.reversal(note ?? reason ?? '')}</small>` : refusedGrams ? html`<small>${texts.refusedWeight(weight(refusedGrams), note ?? reason ?? '')}</small>` : nothing}
       <small class="hash">${hash}</small>
     </p>
   </li>`;

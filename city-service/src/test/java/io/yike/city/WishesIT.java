@@ -3,6 +3,7 @@ package io.yike.city;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ErasureMarkers;
 import io.yike.kit.testing.Tokens;
 import java.util.HashMap;
 import java.util.List;
@@ -12,9 +13,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Tests merging wishes, and erasing their authors.
 class WishesIT extends CityTestBase {
+
+    @Autowired
+    private JdbcClient jdbc;
 
     @Test
     void mergingWishesCountsEachVoterOnce() {
@@ -108,5 +114,31 @@ class WishesIT extends CityTestBase {
 
         assertThat(api.as(Tokens.service()).get(path).json().path("wishes")).isEmpty();
         assertThat(api.get("/v1/wishes?limit=200&category=childcare").body()).contains(wish.toString());
+    }
+
+    @Test
+    void erasureRemovesEveryFreeText() {
+        var markers = new ErasureMarkers("city-service", jdbc);
+        UUID resident = UUID.randomUUID();
+        Map<String, Object> request = new HashMap<>(CityFixture.newWish("fitness", 0));
+        request.put("text", markers.text("makeWish.text"));
+        ApiResponse wish = city.as(resident).post("/v1/wishes", request);
+        city.circle("erased");
+        UUID other = city.wish(UUID.randomUUID(), "fitness", 50);
+        city.operator().post("/v1/wishes/" + other + "/merge", Map.of("into", wish.text("/wishId")));
+        events.await("wish.answered.v1", event -> event.at("/data/residentId").asString().equals(resident.toString()));
+        city.as(resident).post("/v1/surveys/" + city.surveyOf("erased") + "/answers", Map.of("satisfied", true, "comment", markers.text("answerSurvey.comment")));
+        markers.assertAllStored();
+
+        UUID erasureId = UUID.randomUUID();
+        sender.send(
+                "/order-service",
+                "resident.erased.v1",
+                erasureId,
+                1,
+                Map.of("erasureId", erasureId, "residentId", resident, "erasedAt", clock.instant().toString()));
+        events.await("resident.forgotten_by_city.v1", erasureId);
+
+        markers.assertAllErased();
     }
 }

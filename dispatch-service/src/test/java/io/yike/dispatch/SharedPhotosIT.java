@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -105,5 +106,29 @@ class SharedPhotosIT extends Journey {
 
         events.await("resident.forgotten_by_dispatch.v1", erasureId);
         assertThat(town.store().get(photo.header("Location")).status()).isEqualTo(404);
+    }
+
+    @Test
+    void deletesAReleasedPhotoUnlessAResidentNamedOneOfStaff() {
+        ApiClient agent = api.as(Tokens.caller(Role.AGENT));
+        ApiResponse ofStore = town.store().post("/v1/photos", jpeg(31), OCTETS);
+        ApiResponse ofAgent = agent.post("/v1/photos", jpeg(32), OCTETS);
+        ApiResponse ofStaff = town.operator().post("/v1/photos", jpeg(33), OCTETS);
+
+        release("order", ofStore, false);
+        release("booking", ofAgent, false);
+        release("recycling", ofStaff, true);
+
+        Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> statusOf(ofAgent) == 404 && statusOf(ofStaff) == 404);
+        assertThat(statusOf(ofStore)).isEqualTo(200);
+    }
+
+    private int statusOf(ApiResponse photo) {
+        return town.store().get(photo.header("Location")).status();
+    }
+
+    private void release(String service, ApiResponse photo, boolean isAttachedByStaff) {
+        String photoId = photo.text("/photoId");
+        sender.send("/" + service + "-service", "photo.released_by_" + service + ".v1", photoId, 1, Map.of("photoId", photoId, "attachedByStaff", isAttachedByStaff));
     }
 }

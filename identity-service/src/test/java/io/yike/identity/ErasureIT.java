@@ -3,10 +3,14 @@ package io.yike.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.identity.erasure.EraseUser;
+import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ErasureMarkers;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
+import io.yike.kit.testing.Tokens;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -120,14 +124,38 @@ class ErasureIT {
         clock.advance(Duration.ofDays(-91));
     }
 
+    @Test
+    void erasesEveryFreeText() {
+        var markers = new ErasureMarkers("identity-service", jdbc);
+        String phone = "+861391" + (1_000_000 + Math.floorMod(residentId.hashCode(), 9_000_000));
+        String codeId = api.post("/v1/codes", Map.of("purpose", "sign_up", "contact", Map.of("phone", phone))).text("/codeId");
+        ApiResponse account = api.post("/v1/sign-ups", Map.of("codeId", codeId, "code", SimulatedServices.code(codeId), "displayName", markers.text("signUp.displayName")));
+        UUID resident = UUID.fromString(account.text("/residentId"));
+        String userId = identity.operator().post("/v1/users", Map.of("username", "user-" + residentId, "password", IdentityFixtures.PASSWORD, "displayName", markers.text("createUser.displayName"))).text("/id");
+        identity.grant("user", userId, "resident", "resident:" + resident);
+        markers.noteStored();
+        identity.operator().withHeader("If-Match", "\"1\"").put("/v1/users/" + userId, Map.of("disabled", false, "displayName", markers.text("editUser.displayName")));
+        identity.operator().post("/v1/invitations", Map.of("role", "resident", "party", "resident:" + resident, "label", markers.text("createInvitation.label")));
+        api.as(Tokens.caller(Role.AGENT)).post("/v1/mandates", Map.of("residentId", resident, "residentName", markers.text("createMandate.residentName")));
+        markers.assertAllStored();
+
+        erase(resident);
+
+        markers.assertAllErased();
+    }
+
     private void erase() {
+        erase(residentId);
+    }
+
+    private void erase(UUID resident) {
         UUID erasureId = UUID.randomUUID();
         sender.send(
                 "/order-service",
                 "resident.erased.v1",
                 erasureId,
                 1,
-                Map.of("erasureId", erasureId, "residentId", residentId, "erasedAt", "2026-11-23T12:00:00Z"));
+                Map.of("erasureId", erasureId, "residentId", resident, "erasedAt", "2026-11-23T12:00:00Z"));
         published.await("resident.forgotten_by_identity.v1", erasureId);
     }
 

@@ -7,6 +7,8 @@ import static io.yike.recycling.RecyclingFixture.money;
 import static io.yike.recycling.RecyclingFixture.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.recycling.collecting.CrewNotices;
+import io.yike.recycling.collecting.domain.CrewNotice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /// A crew's route explains each change that someone else made, once.
@@ -34,6 +37,16 @@ class CrewNoticesIT extends WithBookedPickups {
     @AfterEach
     void leaveTheRoad() {
         ok(city.crew(crewId).post(crewPath() + "/shift/suspend", Map.of("reason", "test over")));
+    }
+
+    @Test
+    void deletesANoticeAfterAWeek(@Autowired CrewNotices notices) {
+        notices.add(crewId, CrewNotice.Kind.SHIFT_SUSPENDED, null, "Flat tyre", null);
+
+        notices.deleteUnlisted(city.now().plus(Duration.ofDays(6)));
+        assertThat(notices.list(crewId)).hasSize(1);
+        notices.deleteUnlisted(city.now().plus(Duration.ofDays(8)));
+        assertThat(notices.list(crewId)).isEmpty();
     }
 
     @Test

@@ -256,7 +256,7 @@ final class RecyclingFixture {
     }
 
     /// Makes sure that some crew can serve any pickup. It never starts its shift, so it gets no route by day.
-    private void standbyCrew() {
+    void standbyCrew() {
         if (!operator().get("/v1/crews").body().contains("Standby")) {
             newCrew(Map.of("name", "Standby", "shiftStart", "00:00", "shiftEnd", "24:00", "materials", List.of()));
         }

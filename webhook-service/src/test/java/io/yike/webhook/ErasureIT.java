@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
+import io.yike.kit.testing.ErasureMarkers;
 import io.yike.kit.testing.Tokens;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -68,6 +70,39 @@ class ErasureIT extends WebhookTestBase {
                 .doesNotContain("31.2304", "121.4737");
         assertThat(feed(resident)).isEmpty();
         assertThat(calls(theirs)).hasSize(2);
+    }
+
+    @Test
+    void erasesEveryFreeTextAlsoFromOtherVotersEvents() {
+        var markers = new ErasureMarkers("webhook-service", jdbc);
+        String endpoint = "/v1/webhook-endpoints/" + api.as(resident).post("/v1/webhook-endpoints", endpoint(markers, "createEndpoint")).text("/endpoint/endpointId");
+        markers.noteStored();
+        api.as(resident).withHeader("If-Match", api.as(resident).get(endpoint).header("ETag")).put(endpoint, endpoint(markers, "editEndpoint"));
+        Map<String, Object> subscription = new HashMap<>(new PushBrowser().subscription("resident", "en"));
+        subscription.put("endpoint", subscription.get("endpoint") + markers.text("savePushSubscription.endpoint"));
+        api.as(resident).put("/v1/me/push-subscriptions", subscription);
+        String wish = markers.text("wish.answered.v1.text");
+        String wishId = UUID.randomUUID().toString();
+        for (UUID voter : List.of(UUID.randomUUID(), scenario.residentId())) {
+            publishEdited("wish.answered.v1", data -> data.put("text", wish).put("wishId", wishId).put("residentId", voter.toString()));
+            awaitFeed(Tokens.caller(Role.RESIDENT, "resident:" + voter), 1);
+        }
+        markers.assertAllStored();
+
+        UUID erasureId = UUID.randomUUID();
+        sender.send(
+                "/order-service",
+                "resident.erased.v1",
+                erasureId,
+                1,
+                Map.of("erasureId", erasureId, "residentId", scenario.residentId(), "erasedAt", clock.instant().toString()));
+        published.await("resident.forgotten_by_webhook.v1", erasureId);
+
+        markers.assertAllErased();
+    }
+
+    private Map<String, Object> endpoint(ErasureMarkers markers, String operation) {
+        return Map.of("url", receivers.url("/" + markers.text(operation + ".url")), "types", List.of("order.*"), "description", markers.text(operation + ".description"));
     }
 
     private JsonNode record() {

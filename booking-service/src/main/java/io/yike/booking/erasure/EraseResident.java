@@ -23,13 +23,15 @@ public class EraseResident implements DeadlineHandler {
     private final Deadlines deadlines;
     private final Ids ids;
     private final Clock clock;
+    private final TypedTexts typedTexts;
 
-    EraseResident(PersonalData personalData, CancelBooking cancelBooking, Deadlines deadlines, Ids ids, Clock clock) {
+    EraseResident(PersonalData personalData, CancelBooking cancelBooking, Deadlines deadlines, Ids ids, Clock clock, TypedTexts typedTexts) {
         this.personalData = personalData;
         this.cancelBooking = cancelBooking;
         this.deadlines = deadlines;
         this.ids = ids;
         this.clock = clock;
+        this.typedTexts = typedTexts;
     }
 
     @Override
@@ -51,6 +53,7 @@ public class EraseResident implements DeadlineHandler {
                     .upcomingBookings(residentId)
                     .forEach(bookingId -> cancelBooking.cancel(bookingId, false, null));
             if (personalData.ongoingUses(residentId).isEmpty()) {
+                typedTexts.erase(residentId);
                 personalData.erase(residentId, ids.next());
                 personalData.publishErased(UUID.fromString(erasureId), now);
             } else {

@@ -42,10 +42,13 @@ public class Damages {
         this.jdbc = jdbc;
     }
 
-    public void add(Damage damage) {
+    /// @param isByStaff whether a keeper or an operator reported it
+    public void add(Damage damage, boolean isByStaff) {
         jdbc.sql("""
-                        insert into damage (id, booking_id, unit_id, description, photo, photo_ids, reported_by, reported_at)
-                        values (:id, :bookingId, :unitId, :description, :photo, :photoIds, :reportedBy, :reportedAt)
+                        insert into damage (id, booking_id, unit_id, description, photo, photo_ids, reported_by, reported_at,
+                            by_staff)
+                        values (:id, :bookingId, :unitId, :description, :photo, :photoIds, :reportedBy, :reportedAt,
+                            :byStaff)
                         """)
                 .param("id", damage.id())
                 .param("bookingId", damage.bookingId())
@@ -53,6 +56,7 @@ public class Damages {
                 .param("description", damage.description())
                 .param("photo", damage.photo())
                 .param("photoIds", damage.photoIds().toArray(UUID[]::new))
+                .param("byStaff", isByStaff)
                 .param("reportedBy", damage.reportedBy())
                 .param("reportedAt", Row.utc(damage.reportedAt()))
                 .update();

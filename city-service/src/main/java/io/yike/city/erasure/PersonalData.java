@@ -1,6 +1,10 @@
 package io.yike.city.erasure;
 
+import io.yike.contracts.event.WishAnswered;
+import io.yike.kit.event.PublishedEventLog;
+import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.retention.ErasedText;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -11,16 +15,27 @@ import org.springframework.stereotype.Repository;
 class PersonalData {
 
     private final JdbcClient jdbc;
+    private final Idempotency idempotency;
+    private final PublishedEventLog publishedEvents;
 
-    PersonalData(JdbcClient jdbc) {
+    PersonalData(JdbcClient jdbc, Idempotency idempotency, PublishedEventLog publishedEvents) {
         this.jdbc = jdbc;
+        this.idempotency = idempotency;
+        this.publishedEvents = publishedEvents;
     }
 
     /// Deletes the resident's texts. Their votes, survey answers and sightings still count, each under a new random id.
     void erase(UUID residentId) {
+        List<UUID> wishes = jdbc.sql("""
+                        UPDATE wish SET text = category
+                        WHERE wish_id IN (SELECT wish_id FROM vote WHERE resident_id = :id AND author)
+                        RETURNING wish_id""")
+                .param("id", residentId)
+                .query(Row.to(row -> row.uuid("wish_id")))
+                .list();
+        idempotency.eraseResponses(wishes);
+        publishedEvents.replaceText(WishAnswered.TYPE, "wishId", wishes, "text", ErasedText.PLACEHOLDER);
         for (String statement : List.of(
-                """
-                UPDATE wish SET text = category WHERE wish_id IN (SELECT wish_id FROM vote WHERE resident_id = :id AND author)""",
                 "UPDATE vote SET resident_id = gen_random_uuid(), author = false WHERE resident_id = :id",
                 "UPDATE survey_answer SET resident_id = gen_random_uuid(), comment = NULL WHERE resident_id = :id",
                 "UPDATE sighting SET resident_id = gen_random_uuid() WHERE resident_id = :id")) {

@@ -35,4 +35,9 @@ public class EraseResident {
         personalData.publishErased(erasureId, clock.instant());
         return true;
     }
+
+    /// Deletes a photo that another service stored about an erased resident, in the current transaction.
+    public void erasePhoto(UUID photoId, boolean isAttachedByStaff) {
+        personalData.removeReleasedPhoto(photoId, isAttachedByStaff).ifPresent(objects::delete);
+    }
 }

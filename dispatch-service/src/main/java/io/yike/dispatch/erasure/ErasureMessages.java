@@ -1,13 +1,17 @@
 package io.yike.dispatch.erasure;
 
+import io.yike.contracts.event.PhotoReleasedByBooking;
+import io.yike.contracts.event.PhotoReleasedByOrder;
+import io.yike.contracts.event.PhotoReleasedByRecycling;
 import io.yike.contracts.event.ResidentErased;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
 import io.yike.kit.problem.ServiceUnavailable;
+import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Consumes order-service's event that a resident is to be erased.
+/// Consumes the events that a resident, or a photo about one, is to be erased.
 @Configuration(proxyBeanMethods = false)
 class ErasureMessages {
 
@@ -18,6 +22,42 @@ class ErasureMessages {
                 ResidentErased.class,
                 ResidentErased::residentId,
                 event -> erase(eraseResident, event.data()));
+    }
+
+    @Bean
+    EventHandler<PhotoReleasedByOrder> photoReleasedByOrder(EraseResident eraseResident) {
+        return EventHandler.of(
+                PhotoReleasedByOrder.TYPE,
+                PhotoReleasedByOrder.class,
+                PhotoReleasedByOrder::photoId,
+                event -> erasePhoto(eraseResident, event.data().photoId(), event.data().attachedByStaff()));
+    }
+
+    @Bean
+    EventHandler<PhotoReleasedByBooking> photoReleasedByBooking(EraseResident eraseResident) {
+        return EventHandler.of(
+                PhotoReleasedByBooking.TYPE,
+                PhotoReleasedByBooking.class,
+                PhotoReleasedByBooking::photoId,
+                event -> erasePhoto(eraseResident, event.data().photoId(), event.data().attachedByStaff()));
+    }
+
+    @Bean
+    EventHandler<PhotoReleasedByRecycling> photoReleasedByRecycling(EraseResident eraseResident) {
+        return EventHandler.of(
+                PhotoReleasedByRecycling.TYPE,
+                PhotoReleasedByRecycling.class,
+                PhotoReleasedByRecycling::photoId,
+                event -> erasePhoto(eraseResident, event.data().photoId(), event.data().attachedByStaff()));
+    }
+
+    private static EventOutcome erasePhoto(EraseResident eraseResident, UUID photoId, boolean isAttachedByStaff) {
+        try {
+            eraseResident.erasePhoto(photoId, isAttachedByStaff);
+            return EventOutcome.applied();
+        } catch (ServiceUnavailable unavailable) {
+            return EventOutcome.early(String.valueOf(unavailable.getMessage()));
+        }
     }
 
     /// Parks the event while the object store is unavailable, because retrying it in the queue would block order

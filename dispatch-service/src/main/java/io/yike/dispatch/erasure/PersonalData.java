@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -120,6 +121,21 @@ public class PersonalData {
                 .param("uploadedBy", uploadedBy)
                 .query(Row.to(row -> Photo.sharedKey(uploadedBy, row.text("sha256"))))
                 .list();
+    }
+
+    /// Deletes the row of a shared photo that another service has released. A resident can attach any photo's id, such
+    /// as that of a store's picture, so a photo of staff is deleted only if staff attached it.
+    ///
+    /// @return the key of its file
+    public Optional<ObjectKey> removeReleasedPhoto(UUID photoId, boolean isAttachedByStaff) {
+        return jdbc.sql("""
+                DELETE FROM photo WHERE photo_id = :id AND delivery_id IS NULL AND (:byStaff OR NOT by_staff)
+                RETURNING uploaded_by, sha256
+                """)
+                .param("id", photoId)
+                .param("byStaff", isAttachedByStaff)
+                .query(Row.to(row -> Photo.sharedKey(row.text("uploaded_by"), row.text("sha256"))))
+                .optional();
     }
 
     /// Rounds the destinations to two decimals, about a kilometre, and deletes photos and notes. Couriers, times and

@@ -29,11 +29,14 @@ public class Photos implements DeliveryPhotos {
 
     /// Adds the photo, unless the same picture is already stored.
     ///
+    /// @param isByStaff whether the uploader may have a role that publishes pictures
     /// @return the stored photo
-    public Photo add(Photo photo) {
+    public Photo add(Photo photo, boolean isByStaff) {
         jdbc.sql("""
-                INSERT INTO photo (photo_id, delivery_id, uploaded_by, sha256, content_type, bytes, uploaded_at, read_at, clean)
-                VALUES (:id, :deliveryId, :uploadedBy, :sha256, :contentType, :bytes, :uploadedAt, :uploadedAt, true)
+                INSERT INTO photo (photo_id, delivery_id, uploaded_by, sha256, content_type, bytes, uploaded_at, read_at, clean,
+                    by_staff)
+                VALUES (:id, :deliveryId, :uploadedBy, :sha256, :contentType, :bytes, :uploadedAt, :uploadedAt, true,
+                    :byStaff)
                 ON CONFLICT DO NOTHING
                 """)
                 .param("id", photo.id())
@@ -42,6 +45,7 @@ public class Photos implements DeliveryPhotos {
                 .param("sha256", photo.sha256())
                 .param("contentType", photo.type().contentType())
                 .param("bytes", photo.bytes())
+                .param("byStaff", isByStaff)
                 .param("uploadedAt", Row.utc(photo.uploadedAt()))
                 .update();
         return findSame(photo).orElseThrow();

@@ -6,6 +6,7 @@ import io.yike.dispatch.proof.domain.Photo;
 import io.yike.dispatch.proof.domain.PhotoType;
 import io.yike.dispatch.proof.domain.StrippedImage;
 import io.yike.kit.id.Ids;
+import io.yike.kit.security.Role;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import org.springframework.stereotype.Component;
@@ -23,6 +25,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// so a row never lacks its file. No transaction is open during the write to the object store.
 @Component
 public class UploadPhoto {
+
+    private static final Set<Role> BUYERS = Set.of(Role.RESIDENT, Role.AGENT, Role.PLATFORM);
 
     private final Photos photos;
     private final ObjectStore objects;
@@ -71,12 +75,13 @@ public class UploadPhoto {
 
     /// Stores a shared photo, whose id the uploader can then use in another service.
     ///
-    /// @param isOnlyResident whether the lower limit applies, because any visitor can become a resident
-    public UploadOutcome share(String uploadedBy, boolean isOnlyResident, byte[] uploadedBytes) {
-        int dailyLimit = isOnlyResident
+    /// @param roles the uploader's. A mere resident has a lower limit, because any visitor can become one
+    public UploadOutcome share(String uploadedBy, Set<Role> roles, byte[] uploadedBytes) {
+        boolean isByStaff = !BUYERS.containsAll(roles);
+        int dailyLimit = roles.equals(Set.of(Role.RESIDENT))
                 ? settings.photos().mostPerResidentAndDay()
                 : settings.photos().mostPerDay();
-        return stripAndStore(uploadedBytes, (type, content) -> share(uploadedBy, dailyLimit, type, content));
+        return stripAndStore(uploadedBytes, (type, content) -> share(uploadedBy, isByStaff, dailyLimit, type, content));
     }
 
     /// Strips the metadata before storing, so that a photo does not reveal who took it or where.
@@ -93,7 +98,7 @@ public class UploadPhoto {
         return store.apply(type.get(), stripped.content());
     }
 
-    private UploadOutcome share(String uploadedBy, int dailyLimit, PhotoType type, byte[] content) {
+    private UploadOutcome share(String uploadedBy, boolean isByStaff, int dailyLimit, PhotoType type, byte[] content) {
         String sha256 = sha256(content);
         Optional<Photo> duplicate = photos.findSame(uploadedBy, sha256);
         if (duplicate.isPresent()) {
@@ -105,7 +110,7 @@ public class UploadPhoto {
         }
         Photo photo = new Photo(ids.next(), null, uploadedBy, sha256, type, content.length, now);
         objects.put(photo.key(), content, type.contentType());
-        return new UploadOutcome.Stored(photos.add(photo));
+        return new UploadOutcome.Stored(photos.add(photo, isByStaff));
     }
 
     private UploadOutcome upload(UUID deliveryId, PhotoType type, byte[] content) {
@@ -136,7 +141,7 @@ public class UploadPhoto {
         if (!isDuplicate && isFull(deliveryId)) {
             return new UploadOutcome.TooMany();
         }
-        return new UploadOutcome.Stored(photos.add(photo));
+        return new UploadOutcome.Stored(photos.add(photo, true));
     }
 
     private boolean isFull(UUID deliveryId) {

@@ -8,8 +8,10 @@ import io.yike.identity.revocation.EndedTokens;
 import io.yike.identity.wechat.WeChatLinks;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.jdbc.Row;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,6 +32,7 @@ public class EraseResident {
     private final Outbox outbox;
     private final Clock clock;
     private final DeskVerifications deskVerifications;
+    private final Idempotency idempotency;
 
     EraseResident(
             JdbcClient jdbc,
@@ -40,7 +43,7 @@ public class EraseResident {
             EndedTokens endedTokens,
             Outbox outbox,
             Clock clock,
-            DeskVerifications deskVerifications) {
+            DeskVerifications deskVerifications, Idempotency idempotency) {
         this.jdbc = jdbc;
         this.eraseUser = eraseUser;
         this.contacts = contacts;
@@ -50,6 +53,7 @@ public class EraseResident {
         this.outbox = outbox;
         this.clock = clock;
         this.deskVerifications = deskVerifications;
+        this.idempotency = idempotency;
     }
 
     /// Erases the personal data in the current transaction.
@@ -66,12 +70,18 @@ public class EraseResident {
                 .query(Row.to(row -> row.text("subject_id")))
                 .list()
                 .forEach(endedTokens::revoke);
+        jdbc.sql("UPDATE invitation SET label = NULL WHERE party = :party")
+                .param("party", "resident:" + residentId)
+                .update();
         contacts.erase(residentId);
         deskVerifications.erase(residentId);
         mandates.erase(residentId);
         users.forEach(eraseUser::deleteResidentData);
         users.forEach(wechat::unlink);
-        users.stream().filter(this::hasNoOtherRole).forEach(eraseUser::erase);
+        var erased = new ArrayList<>(users.stream().filter(this::hasNoOtherRole).toList());
+        erased.forEach(eraseUser::erase);
+        erased.add(residentId.toString());
+        idempotency.eraseResponses(erased);
         outbox.append(new OutgoingEvent(
                 ResidentForgottenByIdentity.TYPE,
                 erasureId.toString(),

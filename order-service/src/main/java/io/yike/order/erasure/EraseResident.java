@@ -25,13 +25,15 @@ public class EraseResident {
     private final Deadlines deadlines;
     private final Ids ids;
     private final Clock clock;
+    private final TypedTexts typedTexts;
 
-    EraseResident(Erasures erasures, ResidentDataClients clients, Deadlines deadlines, Ids ids, Clock clock) {
+    EraseResident(Erasures erasures, ResidentDataClients clients, Deadlines deadlines, Ids ids, Clock clock, TypedTexts typedTexts) {
         this.erasures = erasures;
         this.clients = clients;
         this.deadlines = deadlines;
         this.ids = ids;
         this.clock = clock;
+        this.typedTexts = typedTexts;
     }
 
     /// Returns the effects of an erasure in other services. Call it before [#erase], outside any transaction.
@@ -74,6 +76,7 @@ public class EraseResident {
         String deadline = next.id().toString();
         if (next.state() instanceof State.Begun) {
             erasures.erasePersonalData(next.residentId());
+            typedTexts.erase(next.residentId());
             deadlines.clear(RecheckErasure.KIND, deadline);
         } else {
             deadlines.set(RecheckErasure.KIND, deadline, now.plus(RECHECK_INTERVAL));

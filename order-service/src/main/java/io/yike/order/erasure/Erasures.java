@@ -89,14 +89,6 @@ public class Erasures {
                 where order_id in (select id from orders where resident_id = :resident)
                 """).param("resident", residentId).update();
         jdbc.sql("""
-                update refund_claim set note = null
-                where order_id in (select id from orders where resident_id = :resident)
-                """).param("resident", residentId).update();
-        jdbc.sql("""
-                update rating set comment = null, reply = null
-                where order_id in (select id from orders where resident_id = :resident)
-                """).param("resident", residentId).update();
-        jdbc.sql("""
                 delete from invoice_request where order_id in (select id from orders where resident_id = :resident)
                 """).param("resident", residentId).update();
         jdbc.sql("delete from programme_member where resident_id = :resident")

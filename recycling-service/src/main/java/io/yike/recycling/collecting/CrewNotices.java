@@ -1,15 +1,20 @@
 package io.yike.recycling.collecting;
 
+import io.yike.kit.deadline.Deadlines;
+import io.yike.kit.deadline.Recurring;
 import io.yike.kit.id.Ids;
+import io.yike.kit.jdbc.BatchedDelete;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.domain.CrewNotice;
 import java.sql.Types;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -77,6 +82,16 @@ public class CrewNotices {
                 .param("amount", amount)
                 .param("at", Row.utc(clock.instant()))
                 .update();
+    }
+
+    @Bean
+    Recurring deleteOldCrewNoticesJob() {
+        return Deadlines.every(Duration.ofDays(1), "delete-old-crew-notices", this::deleteUnlisted);
+    }
+
+    /// Deletes the notices that are too old to be listed.
+    public void deleteUnlisted(Instant now) {
+        BatchedDelete.olderThan(jdbc, "crew_notice", "at", now.minus(LISTED_FOR));
     }
 
     /// Lists the crew's recent notices, latest first. A resident's reason is private, and is left out. So is the

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Stores custody entries. They are append-only.
+/// Stores custody entries. They are append-only, except that an erasure removes typed reasons.
 @Repository
 public class Custody {
 
@@ -47,10 +47,10 @@ public class Custody {
         jdbc.sql("""
                 INSERT INTO custody_entry (
                     entry_id, giver_kind, giver_id, taker_kind, taker_id, stream, item, pickup_id, accepted_grams,
-                    refused_grams, reason, proof, latitude, longitude, at, hash)
+                    refused_grams, reason, note, proof, latitude, longitude, at, hash)
                 VALUES (
                     :id, :giverKind, :giverId, :takerKind, :takerId, :stream, :item, :pickupId, :accepted, :refused,
-                    :reason, :proof, :latitude, :longitude, :at, :hash)
+                    :reason, :note, :proof, :latitude, :longitude, :at, :hash)
                 """)
                 .param("id", entry.id())
                 .param("giverKind", WireValues.wireValue(entry.giver().kind()))
@@ -63,6 +63,7 @@ public class Custody {
                 .param("accepted", entry.acceptedGrams())
                 .param("refused", entry.refusedGrams())
                 .param("reason", entry.reason(), Types.VARCHAR)
+                .param("note", entry.note(), Types.VARCHAR)
                 .param("proof", entry.proof(), Types.VARCHAR)
                 .param("latitude", entry.place().latitude())
                 .param("longitude", entry.place().longitude())
@@ -233,6 +234,7 @@ public class Custody {
                 row.number("accepted_grams"),
                 row.number("refused_grams"),
                 row.findText("reason").orElse(null),
+                row.findText("note").orElse(null),
                 row.findText("proof").orElse(null),
                 new Coordinate(row.real("latitude"), row.real("longitude")),
                 row.instant("at"),

@@ -31,6 +31,7 @@ public class EraseResident implements DeadlineHandler {
     private final Deadlines deadlines;
     private final Outbox outbox;
     private final Clock clock;
+    private final TypedTexts typedTexts;
 
     EraseResident(
             PersonalData personalData,
@@ -39,7 +40,7 @@ public class EraseResident implements DeadlineHandler {
             CancelPickup cancelPickup,
             Deadlines deadlines,
             Outbox outbox,
-            Clock clock) {
+            Clock clock, TypedTexts typedTexts) {
         this.personalData = personalData;
         this.credits = credits;
         this.pickups = pickups;
@@ -47,6 +48,7 @@ public class EraseResident implements DeadlineHandler {
         this.deadlines = deadlines;
         this.outbox = outbox;
         this.clock = clock;
+        this.typedTexts = typedTexts;
     }
 
     /// Closes the resident's account in the caller's transaction, and schedules the rest for a separate one.
@@ -71,6 +73,7 @@ public class EraseResident implements DeadlineHandler {
             deadlines.set(KIND, id, now.plus(RETRY_INTERVAL));
             return;
         }
+        typedTexts.erase(residentId);
         personalData.erase(residentId);
         outbox.append(new OutgoingEvent(
                 ResidentForgottenByRecycling.TYPE,

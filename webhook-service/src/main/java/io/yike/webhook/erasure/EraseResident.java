@@ -1,15 +1,18 @@
 package io.yike.webhook.erasure;
 
 import io.yike.contracts.event.ResidentForgottenByWebhook;
+import io.yike.contracts.event.WishAnswered;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.jdbc.StatementTimeout;
 import io.yike.webhook.notifications.ResidentNotifications;
 import io.yike.webhook.publishing.KnownParties;
 import io.yike.webhook.publishing.domain.Party;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -52,6 +55,7 @@ public class EraseResident {
         }
         Instant now = clock.instant();
         roundDestinations(party);
+        eraseWishes(party);
         eraseFeed(party, now);
         eraseEndpoints(party, now);
         notifications.erase(Party.resident(residentId));
@@ -88,6 +92,31 @@ public class EraseResident {
                 where id in (select event_id from party_event where party = :party)
                     and data::jsonb #> '{destination,lat}' is not null
                 """).param("party", party).update();
+    }
+
+    /// Replaces the text of the resident's wishes by their category, also in the events of the other voters. The events
+    /// do not name the author, so this includes the wishes that the resident only voted for.
+    private void eraseWishes(String party) {
+        List<String> wishes = jdbc.sql("""
+                select distinct data::jsonb ->> 'wishId' as id from published_event
+                where id in (select event_id from party_event where party = :party and type = :type)
+                """)
+                .param("party", party)
+                .param("type", WishAnswered.TYPE)
+                .query(Row.to(row -> row.text("id")))
+                .list();
+        if (wishes.isEmpty()) {
+            return;
+        }
+        // The log has no index by wish.
+        StatementTimeout.lift(jdbc);
+        jdbc.sql("""
+                update published_event set data = jsonb_set(data::jsonb, '{text}', data::jsonb -> 'category')::text
+                where type = :type and data::jsonb ->> 'wishId' = any(:wishes)
+                """)
+                .param("type", WishAnswered.TYPE)
+                .param("wishes", wishes.toArray(String[]::new))
+                .update();
     }
 
     private void eraseFeed(String party, Instant now) {

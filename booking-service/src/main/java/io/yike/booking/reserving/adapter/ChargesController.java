@@ -19,6 +19,7 @@ import io.yike.contracts.booking.model.NewDamageJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
+import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.util.List;
@@ -109,7 +110,9 @@ class ChargesController implements MoneyApi {
                                 report.getDescription(),
                                 report.getPhoto(),
                                 Objects.requireNonNullElse(report.getPhotoIds(), List.of()),
-                                currentCaller.get().subject())
+                                currentCaller.get().subject(),
+                                currentCaller.get().has(Role.KEEPER)
+                                        || currentCaller.get().has(Role.OPERATOR))
                         .map(damage -> ResponseEntity.status(HttpStatus.CREATED).body(wire(damage)))
                         .orElseThrow(() -> Refusals.unprocessable(
                                 "unit_unknown", "The unit is not part of this booking", "unitId")));

@@ -41,7 +41,8 @@ public class ReportDamage {
             String description,
             @Nullable String photo,
             List<UUID> photoIds,
-            String actor) {
+            String actor,
+            boolean isByStaff) {
         List<Claim> bookingClaims = claims.latestOf(List.of(booking.id())).getOrDefault(booking.id(), List.of());
         if (unitId != null
                 && bookingClaims.stream().noneMatch(claim -> claim.unitId().equals(unitId))
@@ -50,7 +51,7 @@ public class ReportDamage {
         }
         Damage damage = new Damage(
                 ids.next(), booking.id(), unitId, description, photo, photoIds, null, actor, clock.instant());
-        damages.add(damage);
+        damages.add(damage, isByStaff);
         notices.publishDamage(booking.id(), damage.id(), unitId);
         return Optional.of(damage);
     }

@@ -10,7 +10,6 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import java.time.Clock;
-import java.util.Set;
 import java.util.UUID;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
@@ -46,7 +45,7 @@ class SharedPhotosController implements SharedPhotosApi {
     public ResponseEntity<PhotoJson> uploadSharedPhoto(Resource body) {
         Caller caller = currentCaller.get();
         return responses.uploaded(uploadPhoto.share(
-                uploader(caller), caller.roles().equals(Set.of(Role.RESIDENT)), responses.content(body)));
+                uploader(caller), caller.roles(), responses.content(body)));
     }
 
     /// Returns the key under which the caller's uploads are stored. For a resident it is their own id, so that

@@ -1,16 +1,18 @@
 package io.yike.payments.ledger;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.retention.ErasedText;
 import io.yike.payments.Money;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Stores adjustments with their journals. Neither ever changes, so they are their own audit log.
+/// Stores adjustments with their journals. Only an erasure changes one, so they are their own audit log.
 public final class Adjustments {
 
     private final JdbcClient jdbc;
@@ -51,6 +53,20 @@ public final class Adjustments {
                 .param("postedAt", Row.utc(adjustment.postedAt()))
                 .update();
         return journal;
+    }
+
+    /// Erases the reasons for the adjustments of an erased resident's orders, bookings or pickups.
+    ///
+    /// @return the ids of the adjustments that still had a reason
+    public List<UUID> eraseReasons(Collection<UUID> subjectIds) {
+        return jdbc.sql("""
+                update ledger_adjustment set reason = :erased where subject_id = any(:ids) and reason <> :erased
+                returning id
+                """)
+                .param("erased", ErasedText.PLACEHOLDER)
+                .param("ids", subjectIds.toArray(UUID[]::new))
+                .query(Row.to(row -> row.uuid("id")))
+                .list();
     }
 
     /// Lists the adjustments of the subjects that these journal references name, oldest first.

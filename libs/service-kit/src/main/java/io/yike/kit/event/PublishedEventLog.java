@@ -38,6 +38,21 @@ public final class PublishedEventLog {
                 .update();
     }
 
+    /// For an erasure: replaces a text field in the events of this type whose `key` field is one of the ids.
+    public void replaceText(String type, String key, Collection<UUID> ids, String field, String replacement) {
+        jdbc.sql("""
+                        UPDATE outbox_published
+                        SET data = (data::jsonb || jsonb_build_object(:field::text, :replacement::text))::text
+                        WHERE type = :type AND data::jsonb ->> :key::text = ANY (:ids)
+                        """)
+                .param("field", field)
+                .param("replacement", replacement)
+                .param("type", type)
+                .param("key", key)
+                .param("ids", ids.stream().map(UUID::toString).toArray(String[]::new))
+                .update();
+    }
+
     /// Deletes the events whose retention period is over.
     void prune() {
         BatchedDelete.olderThan(

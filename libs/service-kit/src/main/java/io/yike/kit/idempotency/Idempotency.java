@@ -4,6 +4,7 @@ import io.yike.kit.jdbc.BatchedDelete;
 import io.yike.kit.jdbc.DeferredWrite;
 import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.jdbc.StatementTimeout;
 import io.yike.kit.json.StoredJson;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
@@ -14,6 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +128,22 @@ public final class Idempotency {
         Scope scope = new Scope(caller.get().keyScope(), operation, key);
         String hash = hash(request);
         return Objects.requireNonNull(transactions.execute(_ -> once(scope, hash, responseType, effect)));
+    }
+
+    /// For an erasure: empties the stored responses that contain one of the ids, in the caller's transaction. Their
+    /// keys stay, so a retry is refused with `idempotency_key_reused` and has no second effect.
+    ///
+    /// @param keptOperations operations whose responses have no personal data, or that the caller cleans itself
+    public void eraseResponses(Collection<?> ids, String... keptOperations) {
+        // The last day's responses have no index by content.
+        StatementTimeout.lift(jdbc);
+        jdbc.sql("""
+                        UPDATE idempotency_key SET request_hash = 'erased', body = NULL
+                        WHERE operation <> ALL (:kept) AND body LIKE ANY (:patterns)
+                        """)
+                .param("kept", keptOperations)
+                .param("patterns", ids.stream().map(id -> "%" + id + "%").toArray(String[]::new))
+                .update();
     }
 
     /// Deletes expired responses.

@@ -34,7 +34,7 @@ final class CertificatePage {
                     .append(escapeHtml(entry.item() == null ? WireValues.wireValue(entry.stream()) : entry.item()))
                     .append(nextLine(secondItem(entry, pickup)))
                     .append(nextLine(entry.reversedId()
-                            .map(_ -> "Reverses a wrong entry: " + entry.reason())
+                            .map(_ -> "Reverses a wrong entry: " + entry.shownReason())
                             .orElse(null)))
                     .append("</td><td>")
                     .append(entry.acceptedGrams() / 1000.0)
@@ -42,7 +42,7 @@ final class CertificatePage {
                     .append(
                             entry.refusedGrams() == 0
                                     ? ""
-                                    : entry.refusedGrams() / 1000.0 + " kg: " + escapeHtml(entry.reason()))
+                                    : entry.refusedGrams() / 1000.0 + " kg: " + escapeHtml(entry.shownReason()))
                     .append("</td><td><code>")
                     .append(entry.hash())
                     .append("</code></td></tr>\n");

@@ -14,6 +14,7 @@ import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Stripped;
+import io.yike.kit.retention.ErasedText;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
@@ -249,6 +250,8 @@ class CustodyController implements CustodyApi {
                 .item(entry.item())
                 .pickupId(entry.pickupId())
                 .reason(entry.reason())
+                .note(entry.note())
+                .redacted(ErasedText.PLACEHOLDER.equals(entry.reason()) ? Boolean.TRUE : null)
                 .reversesEntryId(entry.reversedId().orElse(null))
                 .proof(entry.proof());
     }

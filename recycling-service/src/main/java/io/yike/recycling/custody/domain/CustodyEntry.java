@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param item the description of a pickup's item; null for bulk material
 /// @param pickupId the pickup that the item belongs to
-/// @param reason why goods were refused
+/// @param reason why goods were refused or an entry was reversed
+/// @param note the typed reason of a pickup's entry. It may name the resident, so it is not hashed and can be erased
 /// @param proof a reference into the object store
-/// @param hash SHA-256 of all other fields and of the parents' hashes, so changing an entry invalidates its descendants
+/// @param hash SHA-256 of all fields but `note` and of the parents' hashes, so changing an entry invalidates its
+///     descendants
 public record CustodyEntry(
         UUID id,
         Holder giver,
@@ -31,11 +33,15 @@ public record CustodyEntry(
         long acceptedGrams,
         long refusedGrams,
         @Nullable String reason,
+        @Nullable String note,
         @Nullable String proof,
         Coordinate place,
         Instant at,
         List<Parent> parents,
         String hash) {
+
+    /// The hashed reason of a pickup's entry, in place of the typed one.
+    public static final String REASON_OF_PICKUP = "Reported by staff";
 
     public CustodyEntry {
         parents = List.copyOf(parents);
@@ -57,6 +63,7 @@ public record CustodyEntry(
     /// Creates an entry and computes its hash.
     public static CustodyEntry of(
             UUID id, Holder giver, Holder taker, Goods goods, Coordinate place, Instant at, List<Parent> parents) {
+        boolean hasNote = goods.pickupId() != null && goods.reason() != null;
         CustodyEntry unhashed = new CustodyEntry(
                 id,
                 giver,
@@ -66,7 +73,8 @@ public record CustodyEntry(
                 goods.pickupId(),
                 goods.acceptedGrams(),
                 goods.refusedGrams(),
-                goods.reason(),
+                hasNote ? REASON_OF_PICKUP : goods.reason(),
+                hasNote ? goods.reason() : null,
                 goods.proof(),
                 place,
                 at,
@@ -87,6 +95,7 @@ public record CustodyEntry(
                 acceptedGrams,
                 refusedGrams,
                 reason,
+                note,
                 proof,
                 place,
                 at,
@@ -105,6 +114,7 @@ public record CustodyEntry(
                 acceptedGrams,
                 refusedGrams,
                 reason,
+                note,
                 proof,
                 place,
                 at,
@@ -140,6 +150,11 @@ public record CustodyEntry(
 
     private static String text(@Nullable String value) {
         return value == null ? "" : value.replace('\n', ' ');
+    }
+
+    /// Returns the reason to show: the typed one, unless it was erased.
+    public @Nullable String shownReason() {
+        return note == null ? reason : note;
     }
 
     /// Returns the wrong entry that this one reverses; empty for a real hand-over. Only a reversal gives goods to a

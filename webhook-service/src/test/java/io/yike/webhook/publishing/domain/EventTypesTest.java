@@ -64,6 +64,7 @@ class EventTypesTest {
                 || type.equals("store.hours_changed.v1")
                 || type.equals("store.bag_restocked.v1")
                 || type.startsWith("resident.")
+                || type.startsWith("photo.")
                 || type.startsWith("holidays.")
                 || type.startsWith("language.")
                 || type.startsWith("mandate.")

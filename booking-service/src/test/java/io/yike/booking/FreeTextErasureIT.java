@@ -1,0 +1,121 @@
+package io.yike.booking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.yike.booking.erasure.TypedTexts;
+import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ErasureMarkers;
+import io.yike.kit.testing.EventSender;
+import io.yike.kit.testing.Tokens;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/// Tests that no text or photo about a resident outlasts the erasure.
+class FreeTextErasureIT extends AtHome {
+
+    @Autowired
+    private EventSender sender;
+
+    @Autowired
+    private TypedTexts typedTexts;
+
+    @Test
+    void erasesEveryFreeText() {
+        var markers = new ErasureMarkers("booking-service", jdbc);
+        String facilityPath = "/v1/facilities/" + facility.id;
+        assertThat(asAnn.post(facilityPath + "/membership-requests", Map.of("name", markers.text("requestFacilityMembership.name"))).status()).isLessThan(300);
+        markers.noteStored();
+        ok(keeper.put(facilityPath + "/members/" + ann, Map.of("groups", List.of(markers.text("setMember.groups")))));
+        askForStalls(markers);
+        visit(markers);
+        UUID loan = borrow(markers);
+        markers.assertAllStored();
+
+        UUID erasureId = UUID.randomUUID();
+        sender.send(
+                "/order-service",
+                "resident.erased.v1",
+                erasureId,
+                1,
+                Map.of("erasureId", erasureId, "residentId", ann, "erasedAt", clock.instant().toString()));
+        events.await("resident.forgotten_by_booking.v1", erasureId);
+
+        markers.assertAllErased();
+
+        String late = markers.text("adjustBooking.reason");
+        adjust(loan, late);
+        typedTexts.eraseLeftovers();
+        assertThat(tablesWith(jdbc, late)).doesNotContain("ledger_adjustment");
+    }
+
+    private void askForStalls(ErasureMarkers markers) {
+        Map<String, Object> profile = TestFacility.resource("items", "Stall");
+        profile.put("features", List.of("stall"));
+        TestFacility.setRule(profile, "approvalHours", 24);
+        UUID stalls = facility.create(profile);
+        facility.unit(stalls, "1");
+        Map<String, Object> request = TestFacility.booking(hours(6), hours(7), stalls);
+        request.putAll(Map.of("residentName", markers.text("createBooking.residentName"), "sign", markers.text("createBooking.sign")));
+        String single = "/v1/bookings/" + ok(asAnn.post("/v1/bookings", request)).text("/bookingId");
+        ok(asAnn.post(single + "/confirm", NOTHING));
+        ok(keeper.post(single + "/refuse", Map.of("reason", "other", "note", markers.text("refuseBooking.note"))));
+
+        request.putAll(Map.of("residentName", markers.text("createSeries.booking.residentName"), "sign", markers.text("createSeries.booking.sign")));
+        String series = "/v1/booking-series/" + series(request).text("/seriesId");
+        ok(asAnn.post(series + "/confirm", NOTHING));
+        ok(keeper.post(series + "/refuse", Map.of("reason", "other", "note", markers.text("refuseSeries.note"))));
+
+        request.putAll(Map.of("residentName", "Bob", "sign", "Kites"));
+        ok(api.as(TestFacility.resident(bob)).post("/v1/bookings", request));
+        Map<String, Object> waiting = new HashMap<>(time(6, 7));
+        waiting.putAll(Map.of("resourceId", stalls, "sign", markers.text("joinWaitingList.sign")));
+        ok(asAnn.post("/v1/waiting-list", waiting));
+    }
+
+    private ApiResponse series(Map<String, Object> first) {
+        return ok(asAnn.post("/v1/booking-series", Map.of("booking", first, "recurrence", "FREQ=WEEKLY;COUNT=2")));
+    }
+
+    private void visit(ErasureMarkers markers) {
+        series(visitRequest(8, markers, "createSeries.booking"));
+        UUID id = UUID.fromString(ok(asAnn.post("/v1/bookings", visitRequest(2, markers, "createBooking"))).text("/bookingId"));
+        ok(asAnn.post(path(id) + "/confirm", Map.of("payAtCounter", true)));
+        at(0);
+        ok(keeper.post(path(id) + "/visit/departure", Map.of("workerName", markers.text("departForVisit.workerName"))));
+    }
+
+    private Map<String, Object> visitRequest(double from, ErasureMarkers markers, String field) {
+        Map<String, Object> home = TestFacility.home(markers.text(field + ".visit.address"));
+        home.putAll(Map.of("phone", PHONE, "note", markers.text(field + ".visit.note")));
+        Map<String, Object> request = TestFacility.booking(hours(from), hours(from + 2), cleaning);
+        request.put("visit", home);
+        return request;
+    }
+
+    private UUID borrow(ErasureMarkers markers) {
+        UUID id = paid(ann, 0, 2, drills(2));
+        handOut(id);
+        ok(correct(id, Map.of("action", "undo_hand_out", "note", markers.text("correctBooking.note"))));
+        Map<String, Object> returned = Map.of(
+                "unitId", handOut(id),
+                "condition", "worn",
+                "missingParts", List.of(markers.text("takeBack.units.missingParts")),
+                "photo", markers.text("takeBack.units.photo"),
+                "note", markers.text("takeBack.units.note"));
+        ok(keeper.post(path(id) + "/take-back", Map.of("units", List.of(returned))));
+        ok(keeper.post(path(id) + "/damages", Map.of(
+                "description", markers.text("reportDamage.description"),
+                "photo", markers.text("reportDamage.photo"),
+                "photoIds", markers.photos("reportDamage.photoIds"))));
+        adjust(id, markers.text("adjustBooking.reason"));
+        return id;
+    }
+
+    private void adjust(UUID id, String reason) {
+        ok(api.as(Tokens.operator()).post(path(id) + "/adjustments", Map.of("from", "city", "to", "facility:" + facility.id, "amount", TestFacility.yuan(400), "reason", reason)));
+    }
+}
