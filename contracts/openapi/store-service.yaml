@@ -4015,6 +4015,7 @@ components:
         price: {$ref: '#/components/schemas/Money', description: 'The special price, per unit or kilogram.'}
         formerPrice: {$ref: '#/components/schemas/Money', description: The price to strike out.}
         specialUntil: {type: string, format: date-time, description: When the special price ends.}
+        availability: {type: string, enum: [now, later], description: '`now`: that store takes orders for as soon as possible. `later`: only for a time slot.'}
     ProductCategory:
       type: object
       required: [id, name]

@@ -97,6 +97,7 @@ class SameGoodsIT {
 
         assertThat(size.at("/price/amount").asInt()).isEqualTo(300);
         assertThat(size.at("/specialElsewhere/price/amount").asInt()).isEqualTo(250);
+        assertThat(size.at("/specialElsewhere/availability").asString()).isEqualTo("now");
         assertThat(size.at("/specialElsewhere/sku").asString()).isEqualTo("7");
         assertThat(names("&special=true")).isEmpty();
     }

@@ -81,7 +81,9 @@ final class ProductWire {
                 .sku(size.sku())
                 .price(Wire.money(size.item().price()))
                 .formerPrice(Wire.money(reduction.formerPrice()))
-                .specialUntil(WireValues.time(reduction.until()));
+                .specialUntil(WireValues.time(reduction.until()))
+                .availability(SpecialElsewhereJson.AvailabilityEnum.valueOf(
+                        size.availability().name()));
     }
 
     private static ProductSizeJson size(Size size) {
