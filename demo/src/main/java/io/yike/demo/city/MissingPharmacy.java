@@ -242,7 +242,7 @@ public final class MissingPharmacy implements AutoCloseable {
                         SiteStudyJson.class)
                 .get();
         var site = study.getSites().getFirst();
-        if (!site.getName().startsWith(CityOfficeSetup.KIOSK)) {
+        if (!CityOfficeSetup.isKiosk(site.getName())) {
             throw new ApiException("the study names another place than the kiosk: " + site.getName());
         }
         line.accept("a study of %d idle spaces names one: %s; %,d more people, at most %.1f %% below the best possible"

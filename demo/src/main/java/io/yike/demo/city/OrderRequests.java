@@ -107,12 +107,12 @@ public final class OrderRequests {
 
     private static DestinationJson destination(PlannedOrder planned) {
         return new DestinationJson(point(planned))
-                .address(planned.household().address().both());
+                .address(planned.household().address().local());
     }
 
     private static RecipientJson recipient(PlannedOrder planned) {
         return new RecipientJson(
-                planned.household().name().both(), planned.household().phone());
+                planned.household().name().local(), planned.household().phone());
     }
 
     private static GeoPointJson point(PlannedOrder planned) {

@@ -152,14 +152,14 @@ public final class Players {
                         RESIDENT_LOGIN,
                         "%s, a resident: shop, borrow, recycle".formatted(RESIDENT.en()),
                         "/resident/",
-                        RESIDENT.both(),
+                        RESIDENT.local(),
                         RoleJson.RESIDENT,
                         "resident:" + residentId(district)),
                 player(
                         AGENT,
                         "an agent at the help desk, who does the same for other residents",
                         "/resident/",
-                        "周敏 Zhou Min",
+                        new Name("周敏", "Zhou Min").local(),
                         RoleJson.AGENT,
                         null),
                 player(
@@ -167,7 +167,7 @@ public final class Players {
                         "the clerk of %s: each time you open it, a neighbour orders something"
                                 .formatted(shop.name().en()),
                         "/store/",
-                        shop.name().both(),
+                        shop.name().local(),
                         RoleJson.STORE,
                         "store:" + registry.getId(RegistryKeys.of(shop))),
                 player(
@@ -175,36 +175,36 @@ public final class Players {
                         "%s, a courier who waits at that shop"
                                 .formatted(rider.name().en()),
                         "/courier/?at=%s,%s".formatted(corner.latitude(), corner.longitude()),
-                        rider.name().both(),
+                        rider.name().local(),
                         RoleJson.COURIER,
                         "courier:" + registry.getId(RegistryKeys.of(rider))),
                 player(
                         KEEPER,
                         "the keeper of the shared rooms and tools",
                         "/keeper/?house=" + registry.getId(SharedFacilities.HOUSE),
-                        KEEPER_NAME.both(),
+                        KEEPER_NAME.local(),
                         RoleJson.KEEPER,
                         "facility:" + registry.getId(SharedFacilities.HOUSE)),
                 player(
                         CREW,
                         "%s, which empties bins and collects bulky items".formatted(crew()),
                         "/crew/",
-                        RecyclingCrews.crewName(crew()).both(),
+                        RecyclingCrews.crewName(crew()).local(),
                         RoleJson.CREW,
                         "crew:" + registry.getId(crew())),
-                player("operator", "the city's operator", "/city/", "郑雅 Zheng Ya", RoleJson.OPERATOR, null),
+                player("operator", "the city's operator", "/city/", new Name("郑雅", "Zheng Ya").local(), RoleJson.OPERATOR, null),
                 player(
                         "developer",
                         "a developer of the demo platform",
                         "/developer/",
-                        "许诺 Xu Nuo",
+                        new Name("许诺", "Xu Nuo").local(),
                         RoleJson.PLATFORM,
                         platform()));
     }
 
     /// Adds a second operator, as the setup checklist advises. No tile logs in as her.
     public void addSecondOperator() {
-        player("second-operator", "", "/city/", "冯琳 Feng Lin", RoleJson.OPERATOR, null);
+        player("second-operator", "", "/city/", new Name("冯琳", "Feng Lin").local(), RoleJson.OPERATOR, null);
     }
 
     private Player player(

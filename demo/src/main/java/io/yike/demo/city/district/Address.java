@@ -23,9 +23,9 @@ public record Address(String text, String street, Coordinate point, String engli
                 estate.zh() + building + "号楼", estate.zh(), point, estate.en() + ", Building " + building, estate.en());
     }
 
-    /// The address in both languages, for a field that has no second language, such as a recipient's address.
-    public String both() {
-        return text.equals(english) ? text : text + " · " + english;
+    /// The address in this computer's language, for a field that has no second language, such as a recipient's address.
+    public String local() {
+        return new Name(text, english).local();
     }
 
     public String in(String language) {

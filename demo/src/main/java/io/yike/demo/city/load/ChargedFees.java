@@ -97,7 +97,7 @@ public final class ChargedFees {
                 town.district().streets().home(SeededRandom.of(town.district().seed(), key));
         var wish = new NewPickupJson(
                 new GeoPointJson(home.point().latitude(), home.point().longitude()),
-                home.both(),
+                home.local(),
                 new StandingJson(1, true, StandingJson.WhereEnum.DOOR, false),
                 List.of(new WishedItemJson("table", PickupConditionJson.BROKEN, 1)),
                 slotId);

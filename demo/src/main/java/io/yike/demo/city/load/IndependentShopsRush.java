@@ -17,6 +17,7 @@ import io.yike.demo.city.RegistryKeys;
 import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiException;
+import io.yike.demo.city.district.Name;
 import io.yike.demo.city.load.IndependentShops.Opened;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -93,7 +94,7 @@ public final class IndependentShopsRush implements SideLoad {
         var home = Players.home(town.district());
         return new PlaceOrderRequestJson(
                         FulfilmentJson.DELIVERY, List.of(lines), new PaymentInstructionJson(PaymentMethodJson.CASH))
-                .destination(new DestinationJson(StoreRequests.point(home.point())).address(home.both()))
-                .recipient(new RecipientJson("邻居 Neighbour", "+8619900900999"));
+                .destination(new DestinationJson(StoreRequests.point(home.point())).address(home.local()))
+                .recipient(new RecipientJson(new Name("邻居", "Neighbour").local(), "+8619900900999"));
     }
 }

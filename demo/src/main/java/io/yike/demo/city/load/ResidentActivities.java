@@ -375,7 +375,7 @@ final class ResidentActivities {
         }
         var wish = new NewPickupJson(
                 new GeoPointJson(house.point().latitude(), house.point().longitude()),
-                house.both(),
+                house.local(),
                 new StandingJson(random.between(1, 6), random.chance(0.5), StandingJson.WhereEnum.DOOR, false),
                 List.of(new WishedItemJson(pickupItem.code(), pickupItem.condition(random.chance(0.5)), 1)),
                 free.get().getSlotId());

@@ -172,7 +172,7 @@ public final class SampleBookings {
         var from = start.atOffset(ZoneOffset.UTC);
         var booking = new NewBookingJson(from, from.plusHours(hours), List.of(new NewLineJson(centre.idOf(amenity))))
                 .residentName(People.name(SeededRandom.of(town.district().seed(), "resident/" + resident.id()))
-                        .both());
+                        .local());
         if (resident.app().post("/v1/bookings", "sample-" + UUID.randomUUID(), booking, BookingJson.class)
                         instanceof Success<BookingJson>(var held, var _)
                 && resident.app()

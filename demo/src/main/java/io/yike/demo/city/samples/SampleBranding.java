@@ -1,6 +1,7 @@
 package io.yike.demo.city.samples;
 
 import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.district.Name;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +30,7 @@ final class SampleBranding {
                     "name",
                     "一刻 Yike",
                     "legalName",
-                    "禾风社区服务中心 Hefeng Community Services",
+                    new Name("禾风社区服务中心", "Hefeng Community Services").local(),
                     "contact",
                     "help@hefeng.example",
                     "filingNumber",

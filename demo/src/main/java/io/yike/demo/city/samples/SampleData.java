@@ -18,6 +18,7 @@ import io.yike.demo.city.Workforce;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.BrowserSession;
+import io.yike.demo.city.district.Name;
 import io.yike.demo.city.history.Backdating;
 import io.yike.demo.city.history.OrderHistory;
 import io.yike.demo.city.load.IndependentShops;
@@ -47,7 +48,7 @@ public final class SampleData {
     private static final String ENDPOINT = "Sample webhook endpoint";
     private static final List<String> EVENT_TYPES = List.of("order.*");
     private static final List<String> AGENTS_RESIDENTS =
-            List.of("王秀兰 Wang Xiulan", "陈德福 Chen Defu", "赵桂芳 Zhao Guifang");
+            List.of(new Name("王秀兰", "Wang Xiulan").local(), new Name("陈德福", "Chen Defu").local(), new Name("赵桂芳", "Zhao Guifang").local());
     private static final String MEMBERS = """
             编号,姓名,户号,补贴
             A-01,孙玉梅 Sun Yumei,5-102,7
@@ -239,7 +240,7 @@ public final class SampleData {
     /// have only a card.
     private void addProgramme() {
         var canteen = Canteen.open(town, Players.shop(town.district()), "sample-programme");
-        canteen.enrol(Players.residentId(town.district()), Players.RESIDENT.both(), "1-301");
+        canteen.enrol(Players.residentId(town.district()), Players.RESIDENT.local(), "1-301");
         town.operator()
                 .postText(
                         "/v1/programmes/" + canteen.programmeId() + "/member-imports",

@@ -55,7 +55,7 @@ final class SampleMarket {
     private static final int STALL_COUNT = 8;
 
     /// The signs of the booked stalls. The last booking still awaits the keeper's approval.
-    private static final List<String> SIGNS = List.of("绘本 Books", "果酱 Jam", "多肉 Plants", "唱片 Records");
+    private static final List<String> SIGNS = List.of(new Name("绘本", "Books").local(), new Name("果酱", "Jam").local(), new Name("多肉", "Plants").local(), new Name("唱片", "Records").local());
 
     private final Town town;
     private final SharedFacilities facilities;
@@ -196,7 +196,7 @@ final class SampleMarket {
 
     private String nameOf(SharedFacilities.Resident resident) {
         return People.name(SeededRandom.of(town.district().seed(), "resident/" + resident.id()))
-                .both();
+                .local();
     }
 
     private String key(String name) {

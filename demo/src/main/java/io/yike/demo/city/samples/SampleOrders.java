@@ -18,6 +18,7 @@ import io.yike.demo.city.Town;
 import io.yike.demo.city.VisitorPriority;
 import io.yike.demo.city.district.Household;
 import io.yike.demo.city.district.Item.Shelf;
+import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.SeededRandom;
 import io.yike.demo.city.district.Shop;
 import java.time.Duration;
@@ -168,7 +169,7 @@ final class SampleOrders {
                         label + "-claim",
                         new NewRefundClaimJson(RefundReasonJson.ITEM_DAMAGED)
                                 .lines(List.of(1))
-                                .note("包装压坏了 The pack was crushed"),
+                                .note(new Name("包装压坏了", "The pack was crushed").local()),
                         JsonNode.class);
     }
 }

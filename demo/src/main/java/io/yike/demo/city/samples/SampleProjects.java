@@ -25,23 +25,23 @@ final class SampleProjects {
     private static final List<Plan> PLANS = List.of(
             new Plan(
                     "childcare",
-                    "希望孩子放学后有人照看 Care for children after school",
+                    new Name("希望孩子放学后有人照看", "Care for children after school").local(),
                     new Name("社区托管班", "After-school club"),
-                    "街道妇联 Women’s federation",
+                    new Name("街道妇联", "Women’s federation").local(),
                     11,
                     45),
             new Plan(
                     "restaurant",
-                    "希望有老人吃得起的食堂 Meals that pensioners can afford",
+                    new Name("希望有老人吃得起的食堂", "Meals that pensioners can afford").local(),
                     new Name("长者食堂", "Community canteen"),
-                    "区民政局 Civil affairs office",
+                    new Name("区民政局", "Civil affairs office").local(),
                     9,
                     20),
             new Plan(
                     "pet_care",
-                    "附近没有宠物医院 There is no vet nearby",
+                    new Name("附近没有宠物医院", "There is no vet nearby").local(),
                     new Name("宠物诊所", "Veterinary clinic"),
-                    "区商务局 Commerce office",
+                    new Name("区商务局", "Commerce office").local(),
                     5,
                     0));
 
@@ -49,7 +49,7 @@ final class SampleProjects {
 
     static void add(Town town, SharedFacilities facilities) {
         var spaces = town.operator().get("/v1/spaces", SpaceListJson.class).get().getItems().stream()
-                .filter(space -> !space.getName().startsWith(CityOfficeSetup.KIOSK))
+                .filter(space -> !CityOfficeSetup.isKiosk(space.getName()))
                 .toList();
         for (int at = 0; at < Math.min(PLANS.size(), spaces.size()); at++) {
             add(PLANS.get(at), spaces.get(at), town, facilities);

@@ -16,6 +16,7 @@ import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.district.Address;
+import io.yike.demo.city.district.Name;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -79,7 +80,7 @@ final class SampleSensors implements Runnable {
                 .post(
                         "/v1/sensor-networks",
                         "sample-sensor-network",
-                        new NewSensorNetworkJson("青芦物联网 Qinglu IoT", SensorPresetJson.CHIRPSTACK),
+                        new NewSensorNetworkJson(new Name("青芦物联网", "Qinglu IoT").local(), SensorPresetJson.CHIRPSTACK),
                         SensorNetworkSecretJson.class)
                 .get()
                 .getNetworkId();

@@ -117,14 +117,14 @@ public final class SampleStops implements Runnable {
             var point = home.address().point();
             var pickup = new NewPickupJson(
                             new GeoPointJson(point.latitude(), point.longitude()),
-                            home.address().both(),
+                            home.address().local(),
                             new StandingJson(random.between(1, 6), true, StandingJson.WhereEnum.DOOR, false),
                             List.of(new WishedItemJson(
                                     APPLIANCES.get(at),
                                     at == 0 ? PickupConditionJson.BROKEN : PickupConditionJson.WORKING,
                                     1)),
                             slotId)
-                    .contact(home.name().both())
+                    .contact(home.name().local())
                     .phone(home.phone());
             var resident = residents.get(at).app();
             if (resident.post("/v1/pickups", key(), pickup, PickupJson.class)

@@ -116,7 +116,7 @@ public final class SampleVisits {
                 bookBath(town.clock().instant().truncatedTo(ChronoUnit.MINUTES)).get();
         var path = "/v1/bookings/" + booked.getBookingId();
         var keeper = facilities.keeper();
-        keeper.post(path + "/visit/departure", Map.of("workerName", Players.KEEPER_NAME.both()), JsonNode.class)
+        keeper.post(path + "/visit/departure", Map.of("workerName", Players.KEEPER_NAME.local()), JsonNode.class)
                 .get();
         keeper.get(path + "/visit/address", JsonNode.class).get();
         SampleBookings.takeBack(
@@ -139,7 +139,7 @@ public final class SampleVisits {
                 .overrideLimits(true)
                 .visit(new NewVisitJson(point(home), home.text() + " 301室 · " + home.english() + ", flat 301")
                         .phone("+8613900004217")
-                        .note("三楼，没有电梯 Third floor, no lift"));
+                        .note(new Name("三楼，没有电梯", "Third floor, no lift").local()));
         var held = facilities.keeper().post("/v1/bookings", "sample-" + UUID.randomUUID(), booking, BookingJson.class);
         return held instanceof Success<BookingJson>(var created, var _)
                 ? facilities
@@ -252,7 +252,7 @@ public final class SampleVisits {
 
     private String eldersName() {
         return People.name(SeededRandom.of(town.district().seed(), "resident/" + elder.id()))
-                .both();
+                .local();
     }
 
     private String key(String name) {

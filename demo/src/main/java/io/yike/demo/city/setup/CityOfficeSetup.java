@@ -28,7 +28,7 @@ public final class CityOfficeSetup {
     /// The id of the northern estate's circle.
     public static final String CIRCLE = "north-gate";
 
-    public static final String KIOSK = "北门闲置岗亭";
+    private static final Name KIOSK = new Name("北门闲置岗亭", "Idle kiosk at the north gate");
 
     private static final String OFFICE_DATA_STEP = "office";
     private static final String WORKSHOPS = "workshops";
@@ -70,7 +70,7 @@ public final class CityOfficeSetup {
         operator.postText("/v1/population-imports", key("people"), "text/csv", populationCsv(), PopulationJson.class)
                 .get();
         importOutlets("register", OutletRegister.ofDistrict(district));
-        createSpace(new Name(KIOSK, "Idle kiosk at the north gate"), estate.middle());
+        createSpace(KIOSK, estate.middle());
         IntStream.range(0, 6).forEach(number -> {
             var house = district.streets().house(SeededRandom.of(district.seed(), "space/" + number));
             createSpace(new Name(house.text() + "空置商铺", "Vacant shop, " + house.english()), house.point());
@@ -79,12 +79,17 @@ public final class CityOfficeSetup {
         putCircle("old-town", "老城", "Old town", district.streets().centre());
     }
 
+    /// Whether a vacant space is the kiosk, in whichever language it was named.
+    public static boolean isKiosk(String name) {
+        return name.contains(KIOSK.zh()) || name.contains(KIOSK.en());
+    }
+
     private String key(String what) {
         return "office-" + district.seed() + "-" + what.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     }
 
     private void createSpace(Name name, Coordinate place) {
-        var space = new NewSpaceJson(name.both(), point(place)).squareMetres(24);
+        var space = new NewSpaceJson(name.local(), point(place)).squareMetres(24);
         operator.post("/v1/spaces", key(name.en()), space, SpaceJson.class).get();
     }
 

@@ -44,7 +44,7 @@ final class Couriers {
         return operator.post(
                         "/v1/couriers",
                         idempotencyKey,
-                        new NewCourierJson(rider.name().both())
+                        new NewCourierJson(rider.name().local())
                                 .phone(rider.phone())
                                 .fleetId(fleetId)
                                 .capacity(CAPACITY),

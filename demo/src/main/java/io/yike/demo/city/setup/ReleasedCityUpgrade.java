@@ -43,7 +43,7 @@ public final class ReleasedCityUpgrade {
                 PARALLELISM,
                 rider -> operator.replace(
                         "/v1/couriers/" + registry.getId(RegistryKeys.of(rider)),
-                        new CourierProfileJson(rider.name().both(), Couriers.CAPACITY).phone(rider.phone())));
+                        new CourierProfileJson(rider.name().local(), Couriers.CAPACITY).phone(rider.phone())));
     }
 
     private static Set<String> skusOf(ApiClient operator, UUID storeId) {
