@@ -121,20 +121,31 @@ export function etaText(order) {
 }
 
 /**
- * The countdown in a card's corner; empty if the order is more than 99 minutes away.
+ * The minutes until the order arrives, negative if it is late.
+ * @param {Order} order
+ * @returns {number | undefined} undefined without a time, and if that is more than 99 minutes away
+ */
+export function minutesLeft(order) {
+  const at = expectedAt(order);
+  const minutes = Math.ceil((at - now()) / 60_000);
+  // Within its time slot, an order is not late.
+  if (minutes <= 0 && order.window && now() <= Date.parse(order.window.end)) return undefined;
+  return !at || isUnpaid(order) || Math.abs(minutes) > 99 || STAGES_WITHOUT_COUNTDOWN.has(stageOf(order))
+    ? undefined
+    : minutes;
+}
+
+/**
+ * The countdown in a card's corner.
  * @param {Order} order
  */
 export function countdown(order) {
-  const at = expectedAt(order);
-  const minutesLeft = Math.ceil((at - now()) / 60_000);
-  // Within its time slot, an order is not late.
-  if (minutesLeft <= 0 && order.window && now() <= Date.parse(order.window.end)) return '';
-  if (!at || isUnpaid(order) || minutesLeft > 99 || minutesLeft < -99 || STAGES_WITHOUT_COUNTDOWN.has(stageOf(order)))
-    return '';
+  const minutes = minutesLeft(order);
+  if (minutes === undefined) return '';
   return countdownDial(
-    minutesLeft / DIAL_MINUTES,
-    Math.abs(minutesLeft),
-    minutesLeft < 0 ? commonTexts.minutesLate : commonTexts.minutes,
+    minutes / DIAL_MINUTES,
+    Math.abs(minutes),
+    minutes < 0 ? commonTexts.minutesLate : commonTexts.minutes,
   );
 }
 

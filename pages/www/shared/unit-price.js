@@ -1,6 +1,6 @@
 /// The price per kilogram or litre of packed goods, from their size.
 import { formatMoney } from './i18n.js';
-import { pricePerWeight, readsChinese } from './weights.js';
+import { pricePerWeight, readsChinese, shownGrams } from './weights.js';
 
 /** @type {Record<string, number | undefined>} */
 const GRAMS = { g: 1, gr: 1, 克: 1, kg: 1000, 千克: 1000, 公斤: 1000, 斤: 500, oz: 28.349523, lb: 453.59237 };
@@ -12,7 +12,7 @@ const SIZE = /^(?:(\d+)[x×*])?(\d+(?:[.,]\d+)?)(\p{L}+?)\.?(?:[x×*](\d+)[^\d]?
 /**
  * Formats a pack's price by weight or volume, such as `€9.56/kg`.
  * @param {{size?: string, price?: import('./i18n.js').Money, unit?: string}} item
- * @returns {string} empty for weighed goods, and unless the size is a weight or a volume
+ * @returns {string} empty for weighed goods, unless the size is a weight or a volume, and if it repeats the price
  */
 export function unitPrice({ size = '', price, unit }) {
   const [, before = 1, number = '', measure = '', after = 1] =
@@ -21,7 +21,8 @@ export function unitPrice({ size = '', price, unit }) {
   // No pack is measured in thousandths of a gram, so `1.000 g` has a thousands separator.
   const digits = (grams ?? millilitres) === 1 ? number.replace(/[.,](?=\d{3}$)/, '') : number;
   const amount = Number(before) * Number(after) * Number(digits.replace(',', '.')) * (grams ?? millilitres ?? 0);
-  if (!price || !amount || unit === 'weight') return '';
+  const isOneUnit = Math.abs(amount - (grams ? shownGrams() : 1000)) < 0.01;
+  if (!price || !amount || unit === 'weight' || isOneUnit) return '';
   const perThousand = (price.amount * 1000) / amount;
   return grams
     ? pricePerWeight({ ...price, amount: perThousand })

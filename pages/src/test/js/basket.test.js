@@ -21,7 +21,7 @@ async function openCart({ device = newDevice(), user = 'ana', ways = [], roundId
   const cart = await load('resident/shop/basket.js');
   cart.scope.roundId = roundId;
   cart.openBasket();
-  return cart;
+  return { ...cart, load };
 }
 
 test('adds up pieces and weighed goods', async () => {
@@ -161,7 +161,7 @@ test("ordering again joins an item's scale labels, and keeps a refusal of substi
   const cart = await openCart();
   cart.setQuantity(TEA, 1);
 
-  cart.fillFromOrder({
+  (await cart.load('resident/shop/reorder.js')).fillFromOrder({
     fulfilment: 'pickup',
     lines: [
       { sku: 'pork', quantity: 1, weightGrams: 500, unitPrice: yuan(1490) },
@@ -176,5 +176,34 @@ test("ordering again joins an item's scale labels, and keeps a refusal of substi
   assert.deepEqual(
     cart.basket.lines.map(line => line.isExact),
     [false, true],
+  );
+});
+
+test('choosing an address ends a pickup, except in a round', async () => {
+  for (const [roundId, expected] of [
+    ['', 'delivery'],
+    ['r1', 'pickup'],
+  ]) {
+    const cart = await openCart({ roundId });
+    cart.chooseFulfilment('pickup');
+
+    cart.chooseDelivery();
+
+    assert.equal(cart.basket.fulfilment, expected);
+  }
+});
+
+test("shows another store's special price, unless that store supplies it later", async () => {
+  const { productsOf } = await (await openCart()).load('resident/shop/catalogue.js');
+  const shown = (own, special) => {
+    const specialElsewhere = { storeId: 's2', sku: '7', price: yuan(960), availability: special };
+    const size = { ...MILK, storeId: 's1', availability: own, specialElsewhere };
+    const [{ storeId, sku, price }] = productsOf({ items: [{ sizes: [size] }] })[0].sizes;
+    return `${storeId} ${sku} ${price.amount}`;
+  };
+
+  assert.deepEqual(
+    [shown('now', 'now'), shown('later', 'later'), shown('sold_out', 'later'), shown('now', 'later')],
+    ['s2 7 960', 's2 7 960', 's2 7 960', 's1 milk 1250'],
   );
 });

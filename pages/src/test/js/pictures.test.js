@@ -18,6 +18,8 @@ test('every shape has a drawing', () => {
 test('the guessed pictures and those of the demo are known shapes', () => {
   const files = ['../../../www/shared/resource-picture.js', `${DEMO}district/catalogue.tsv`, `${DEMO}amenities.tsv`];
   const named = files.flatMap(file => [...read(file).matchAll(/['\t]([a-z]+)\/[a-z]+['\t]/g)].map(match => match[1]));
+  const shops = read('../../../../demo/src/main/java/io/yike/demo/city/load/IndependentShops.java');
+  named.push(...[...shops.matchAll(/,([a-z]+)\/[a-z]+,/g)].map(match => match[1]));
   assert.ok(named.length > 200);
   assert.deepEqual(
     named.filter(shape => !shapes.includes(shape)),

@@ -11,7 +11,7 @@ test('prices a pack per kilogram or litre', async () => {
   const price = await priceIn(PORTO, 'EUR');
 
   assert.deepEqual(
-    [price('250 g', 239), price('1,5 l', 69), price('6 x 0,33 L', 594), price('1.000 g', 99), price('0,750 l', 699)],
+    [price('250 g', 239), price('1,5 l', 69), price('6 x 0,33 L', 594), price('2.000 g', 198), price('0,750 l', 699)],
     ['9.56/kg', '0.46/l', '3.00/l', '0.99/kg', '9.32/l'],
   );
   assert.deepEqual([price('330ml×6罐', 594), price('500克/袋', 100)], ['3.00/l', '2.00/kg']);
@@ -27,4 +27,11 @@ test('gives no price for a size that is no weight or volume, or for weighed good
 
 test('prices a pack per pound in the United States', async () => {
   assert.equal((await priceIn(BALTIMORE, 'USD'))('8 oz', 349), '6.98/lb');
+});
+
+test('gives no unit price that repeats the price', async () => {
+  const price = await priceIn(PORTO, 'EUR');
+
+  assert.deepEqual([price('1 kg', 199), price('1000 ml', 99), price('4 x 250 g', 199)], ['', '', '']);
+  assert.equal((await priceIn(BALTIMORE, 'USD'))('16 oz', 349), '');
 });

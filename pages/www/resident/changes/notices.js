@@ -1,6 +1,6 @@
 /// The places that show changes by others. Their texts load only if there is a change.
 import { lazyView } from '../../shared/lazy.js';
-import { nothing } from '../../shared/render.js';
+import { html, nothing } from '../../shared/render.js';
 import { allChanges, recordOf, unreadChanges } from './feed.js';
 
 const views = lazyView(
@@ -8,10 +8,17 @@ const views = lazyView(
   () => /** @type {import('../../shared/render.js').Template} */ (nothing),
 );
 
-/** The notices on Home and Orders, which stay until they are read. */
-export function unreadNotices() {
-  const changes = unreadChanges();
-  return changes.length ? views(({ notices }) => notices(changes)) : nothing;
+/**
+ * The notices on Home and Orders, which stay until they are read: one for each record, the newest first.
+ * @returns {((after?: import('../../shared/render.js').Template) => unknown)[]} each renders a row, and loads its details
+ */
+export function noticeRows() {
+  const unread = unreadChanges();
+  return [...new Set(unread.map(recordOf).reverse())].map(id => after => {
+    const changes = unread.filter(change => recordOf(change) === id);
+    const row = views(({ notice }) => notice(changes, after));
+    return html`<li class="notice">${row === nothing ? html`<p class="ghost grow"></p>` : row}</li>`;
+  });
 }
 
 /** @param {import('../../types.js').Booking} booking */

@@ -1,6 +1,6 @@
 /// Shows changes by others as notices, and on the page of the changed record.
 import { commonTexts } from '../../shared/i18n.js';
-import { html, icon, nothing, redraw, repeat } from '../../shared/render.js';
+import { html, icon, nothing, redraw } from '../../shared/render.js';
 import { bookingTitle, pickupTitle } from '../home/entries.js';
 import { goodsSummary, shortNumber } from '../orders.js';
 import { cachedGet } from '../shared/cache.js';
@@ -10,9 +10,6 @@ import { markRead, recordOf } from './feed.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./feed.js').Change} Change */
-
-/** Older notices appear as these are read. */
-const MAX_NOTICES = 2;
 
 /** The page of a booking or pickup explains these types and reasons from the record itself. */
 const ON_THE_RECORD = new Set([
@@ -51,37 +48,30 @@ function subjectOf({ data: { orderId, bookingId, pickupId, weighInId } }) {
 }
 
 /**
- * @param {Change} latest
- * @param {Change[]} unread
+ * @param {Change[]} changes the unread ones of one record, oldest first
+ * @param {import('../../shared/render.js').Template} [after] stands at the end of the row
  */
-function notice(latest, unread) {
+export function notice(changes, after = nothing) {
+  const latest = changes[changes.length - 1];
+  if (!latest) return nothing;
   const id = recordOf(latest);
   const [path, title = texts.changed] = subjectOf(latest);
   const read = () => {
     markRead(id);
     redraw();
   };
-  return html`<section class="card warn notice" role="status">
-    <b>${title}</b>
-    ${unread.filter(change => recordOf(change) === id).map(change => html`<p class="written">${explain(change)}</p>`)}
-    <div class="pair">
-      <a class="button" href=${path} @click=${() => markRead(id)}>${texts.details}</a
-      ><button @click=${read}>${commonTexts.seen}</button>
-    </div>
-  </section>`;
+  return html`<a href=${path} @click=${() => markRead(id)}
+      >${icon('bell', 'faint')}
+      <div class="grow" role="status">
+        <p class="written">${changes.map(explain).join('\n')}</p>
+        <b>${title}</b><span class="sr">${texts.details}</span>
+      </div></a
+    ><button class="plain" @click=${read}>${commonTexts.seen}</button>${after}`;
 }
 
 /** @param {{reason: string, note?: string}} refusal */
 export const refusalLines = refusal =>
   html`${refusalSentences(refusal).map(text => (text ? html`<p>${text}</p>` : nothing))}`;
-
-/** @param {Change[]} unread oldest first */
-export function notices(unread) {
-  const latest = [...unread]
-    .reverse()
-    .filter((change, at, all) => all.findIndex(other => recordOf(other) === recordOf(change)) === at);
-  return html`${repeat(latest.slice(0, MAX_NOTICES), recordOf, change => notice(change, unread))}`;
-}
 
 /**
  * @param {string} recordId

@@ -1,6 +1,6 @@
 /// The resident's valid codes. The one needed next is large, later ones are small. It works offline.
 import { now } from '../../shared/api.js';
-import { countdownDial, redraw, html, icon } from '../../shared/render.js';
+import { loading, countdownDial, redraw, html, icon } from '../../shared/render.js';
 import { formatCode, commonTexts } from '../../shared/i18n.js';
 import { agentScript, me, openPage } from '../shared/frame.js';
 import { refreshOnEvents, refreshEvery } from '../shared/cache.js';
@@ -50,7 +50,9 @@ function card(code, index) {
 
 openPage(
   () => {
+    const pendingBefore = loading.uses;
     const codes = allCodes();
+    const isLoading = loading.uses > pendingBefore;
     return {
       title: texts.codes,
       subtitle: texts.alsoOffline,
@@ -58,11 +60,13 @@ openPage(
       aside: codes.length > 1 ? html`${codes.slice(1).map((code, index) => card(code, index + 1))}` : undefined,
       content: codes.length
         ? html`${codes.slice(0, 1).map(card)}`
-        : html`<div class="card empty">
-            ${icon('key')}
-            <p><b>${texts.nothing}</b></p>
-            <p class="soft">${texts.nothingWhy}</p>
-          </div>`,
+        : isLoading
+          ? html`<p class="ghost"></p>`
+          : html`<div class="card empty">
+              ${icon('key')}
+              <p><b>${texts.nothing}</b></p>
+              <p class="soft">${texts.nothingWhy}</p>
+            </div>`,
     };
   },
   () => {

@@ -13,15 +13,11 @@ import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Campaign} Campaign */
 
-/** The shop shows this many offers until the resident asks for more. */
-const FIRST_OFFERS = 2;
-let showsAll = false;
-
 /** @type {Map<string, {isRunning?: boolean, failure?: unknown}>} the latest attempt to take a coupon, by campaign */
 const attempts = new Map();
 
 /** @param {Campaign} campaign */
-const couponOf = ({ campaignId }) => myCoupons().find(coupon => coupon.campaignId === campaignId);
+export const couponOf = ({ campaignId }) => myCoupons().find(coupon => coupon.campaignId === campaignId);
 
 /** @param {Campaign} campaign */
 export const canTake = campaign => campaign.state === 'running' && campaign.left > 0 && !couponOf(campaign);
@@ -40,7 +36,10 @@ export function storesText([only, ...others]) {
   return seller ? texts.atStore(nameOf(seller)) : '';
 }
 
-/** @param {Campaign} campaign */
+/**
+ * @param {Campaign} campaign
+ * @returns {Promise<boolean>} whether the resident got the coupon
+ */
 async function take({ campaignId }) {
   attempts.set(campaignId, { isRunning: true });
   redraw();
@@ -52,25 +51,29 @@ async function take({ campaignId }) {
   attempts.set(campaignId, { failure });
   if (!failure) showToast(texts.isYours);
   redraw();
+  return !failure;
 }
 
 /** @param {string} text */
 const greyChip = text => html`<span class="chip off">${text}</span>`;
 
-/** @param {Campaign} campaign */
-function action(campaign) {
+/**
+ * @param {Campaign} campaign
+ * @param {{logInText?: string, onRefusal?: () => void}} [options]
+ */
+export function offerAction(campaign, { logInText = texts.logInToTake, onRefusal } = {}) {
   const coupon = couponOf(campaign);
   if (coupon?.state === 'available')
     return html`<a class="button plain" href="/resident/me/#/coupons/${coupon.couponId}">${texts.taken}</a>`;
   if (coupon) return greyChip(coupon.state === 'used' ? texts.states.used : texts.states.expired);
   if (campaign.state === 'upcoming') return greyChip(texts.from(formatDay(campaign.from)));
   if (!canTake(campaign)) return greyChip(campaign.state === 'paused' ? texts.paused : texts.noneLeft);
-  if (!me.id) return html`<button @click=${() => logIn(true)}>${texts.logInToTake}</button>`;
+  if (!me.id) return html`<button @click=${() => logIn(true)}>${logInText}</button>`;
   return html`<button
     class="go"
     aria-label=${texts.takeIt(offerText(campaign))}
     ?disabled=${attempts.get(campaign.campaignId)?.isRunning}
-    @click=${() => take(campaign)}
+    @click=${async () => (await take(campaign)) || onRefusal?.()}
   >
     ${texts.take}
   </button>`;
@@ -105,7 +108,7 @@ function offerRow(campaign) {
     <span class="grow"
       ><b>${offerText(campaign)}</b><small>${titleOf(campaign)}${stores && html` · ${where}`}</small
       ><small>${conditions.filter(Boolean).join(' · ')}</small>${refusal(campaign)}</span
-    >${action(campaign)}
+    >${offerAction(campaign)}
   </li>`;
 }
 
@@ -119,27 +122,3 @@ export const offerList = (campaigns, classes = 'card') =>
         ${repeat(campaigns, ({ campaignId }) => campaignId, offerRow)}
       </ul>`
     : nothing;
-
-/**
- * The shop's section: the coupons that the resident can take or still has, the largest first.
- * @param {Campaign[]} campaigns
- */
-export function shopOffers(campaigns) {
-  const offers = campaigns
-    .filter(each => canTake(each) || wasTried(each) || couponOf(each)?.state === 'available')
-    .sort((one, other) => other.amount.amount - one.amount.amount);
-  const shown = showsAll ? offers : offers.slice(0, FIRST_OFFERS);
-  const showAll = () => {
-    showsAll = true;
-    redraw();
-  };
-  return shown.length && !isLoadingCoupons()
-    ? html`<h2>${texts.coupons}</h2>
-        ${offerList(shown, '')}
-        ${
-          shown.length < offers.length
-            ? html`<button class="plain" @click=${showAll}>${texts.more(offers.length - shown.length)}</button>`
-            : nothing
-        }`
-    : nothing;
-}

@@ -48,7 +48,7 @@ function specialsOf(seller) {
       return html`<li class="special">
         ${itemPicture(itemOf(product, size))}
         <div class="grow">
-          ${nameButton(special)}<small>${[sizesOf(special), nameOf(seller)].filter(Boolean).join(' · ')}</small>${buyRow(special)}
+          ${nameButton(special)}<small>${sizesOf(special, nameOf(seller))}</small>${buyRow(special)}
         </div>
       </li>`;
     }),

@@ -1,99 +1,90 @@
-/// Unread changes, and the next two of the resident's orders, bookings and recycling pickups.
+/// The resident's card on Home: what needs action, then the running order, then a notice or the next booking.
+import { UnavailableError } from '../../shared/api.js';
+import { errorMessage, textSize } from '../../shared/i18n.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { illustration } from '../../shared/goods.js';
-import { unreadNotices } from '../changes/notices.js';
+import { noticeRows } from '../changes/notices.js';
 import { saveStored, loadStored } from '../offline.js';
-import { countdown, goodsSummary, hasEnded, shortNumber, stageText, etaText } from '../orders.js';
-import { cachedGet } from '../shared/cache.js';
+import { hasEnded } from '../orders.js';
+import { cachedGet, loadErrorOf } from '../shared/cache.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
-import { recentOrders } from '../shop/catalogue.js';
-import { programmeLinks } from '../shop/programmes/allowances.js';
-import { bookingsPath, byUrgency, openBookingEntries, orderDueAt, pickupEntry, pickupsPath } from './entries.js';
+import { recentOrders, recentOrdersPath } from '../shop/catalogue.js';
+import { bookingsPath, byUrgency, openBookingEntries, orderEntry, pickupEntry, pickupsPath } from './entries.js';
+import { entryRow } from './rows.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../../types.js').Order} Order */
-/** @typedef {import('./entries.js').Entry & {order?: Order, booking?: import('../../types.js').Booking}} Entry */
+export { programmeLinks } from '../shop/programmes/allowances.js';
 
-const MAX_SHOWN = 2;
+const MAX_ROWS = 2;
 
-/** @param {Order} order */
-const stateOf = order => [shortNumber(order), stageText(order)].filter(Boolean).join(' · ');
-
-/** @param {Order} order */
-function orderCard(order) {
-  const countdownView = countdown(order);
-  return html`<a class="card ${countdownView ? 'now' : 'warn'}" href="/resident/order/?id=${order.orderId}">
-    <span class=${countdownView ? 'head' : ''}
-      ><span class="soft">${stateOf(order)}</span><b class="say line">${etaText(order)}</b
-      ><small>${goodsSummary(order)}</small>${countdownView}</span
-    ></a
-  >`;
-}
-
-/** @param {Entry} entry */
-const row = ({ path, picture, title, detail, series, alert, booking }) =>
-  html`<li>
-    <a class="grow row" href=${path}
-      >${picture}<span class="grow"
-        ><b>${title}</b
-        ><small>${[booking?.state === 'requested' && texts.requested, detail].filter(Boolean).join(' · ')}</small
-        >${series ? html`<small>${series}</small>` : nothing}</span
-      >${alert ? html`<span class="chip hot">${alert}</span>` : nothing}${icon('go', 'faint')}</a
-    >
-  </li>`;
-
-/**
- * @param {Order} order
- * @returns {Entry}
- */
-const orderEntry = order => ({
-  order,
-  path: `/resident/order/?id=${order.orderId}`,
-  picture: illustration('bag', 'orange'),
-  title: etaText(order),
-  detail: `${stateOf(order)} · ${goodsSummary(order)}`,
-  isOpen: true,
-  dueAt: orderDueAt(order),
-});
-
-/** @returns {Order[]} the open orders; the stored copies when offline */
+/** @returns {import('../../types.js').Order[]} the open orders; the stored copies when offline */
 function openOrders() {
   const open = recentOrders()?.filter(order => !hasEnded(order));
   if (open) saveStored('orders', open);
   return open ?? loadStored('orders') ?? [];
 }
 
-function nextThings() {
-  const hasBookings = canBorrow(['rooms', 'tools', 'markets', 'care', 'visits']);
-  /** @type {Entry[]} */
-  const open = [
+/** The lists are requested before it is known whether the city has these services. */
+const paths = () => ({
+  orders: recentOrdersPath(),
+  bookings: canBorrow(['rooms', 'tools', 'markets', 'care', 'visits']) === false ? '' : bookingsPath(),
+  pickups: canRecycle(['pickups']) === false ? '' : pickupsPath(),
+});
+
+/**
+ * Requests what decides the number of rows. Names and explanations load later, into rows of a fixed height.
+ * @returns {import('./rows.js').Template}
+ */
+export function loadActivity() {
+  for (const path of Object.values(paths())) if (path) cachedGet(path);
+  noticeRows();
+  return nothing;
+}
+
+/** @param {number} count */
+const moreLink = count =>
+  html`<a class="button plain" href="/resident/order/"
+    >${textSize() ? nothing : html`<span aria-hidden="true">+${count}</span>`}<span class=${textSize() ? '' : 'sr'}
+      >${texts.moreInOrders(count)}</span
+    ></a
+  >`;
+
+/** @param {string} text */
+const ordersRow = text =>
+  html`<li>
+    <a href="/resident/order/"><span class="grow soft">${text}</span>${icon('go', 'faint')}</a>
+  </li>`;
+
+/** @param {boolean} isReserved whether the card is shown even without an entry */
+export function activityRows(isReserved) {
+  const { orders, bookings, pickups } = paths();
+  /** @type {import('./entries.js').Entry[]} */
+  const entries = [
     ...openOrders().map(orderEntry),
-    ...openBookingEntries((hasBookings && cachedGet(bookingsPath())?.items) || []),
-    ...((canRecycle(['pickups']) && cachedGet(pickupsPath())?.items) || []).map(pickupEntry),
+    ...openBookingEntries((bookings && cachedGet(bookings)?.items) || []),
+    ...((pickups && cachedGet(pickups)?.items) || []).map(pickupEntry),
   ]
     .filter(entry => entry.isOpen)
     .sort(byUrgency);
-  if (!open.length) return nothing;
-  // An order for now always has its card.
-  const card = open.find(({ order }, at) => order && (!order.window || at < MAX_SHOWN));
-  const rows = open.filter(entry => entry !== card).slice(0, MAX_SHOWN - (card ? 1 : 0));
-  return html`<section class="mine" aria-label=${texts.underWay}>
-    ${card?.order ? orderCard(card.order) : nothing}${
-      rows.length
-        ? html`<ul class="card list">
-            ${rows.map(row)}${
-              open.length > MAX_SHOWN
-                ? html`<li>
-                    <a class="grow row" href="/resident/order/"
-                      ><span class="grow">${texts.moreInOrders(open.length - MAX_SHOWN)}</span>${icon('go', 'faint')}</a
-                    >
-                  </li>`
-                : nothing
-            }
-          </ul>`
-        : nothing
-    }
-  </section>`;
+  /** @type {((after: import('./rows.js').Template) => unknown)[]} */
+  const rows = entries.map(entry => after => entryRow(entry, after));
+  rows.splice(entries.filter(entry => entry.alert || entry.isRunning).length, 0, ...noticeRows());
+  const failure = [orders, bookings, pickups]
+    .map(path => path && !cachedGet(path) && loadErrorOf(path))
+    .find(each => each instanceof UnavailableError);
+  if (!rows.length && !isReserved && !failure) return nothing;
+  const last = failure
+    ? errorMessage(failure)
+    : !isReserved
+      ? ''
+      : rows.length
+        ? texts.allOrders
+        : texts.nothingUnderWay;
+  return html`<ul class="rows">
+    ${rows
+      .slice(0, MAX_ROWS)
+      .map((row, at) =>
+        row(at === MAX_ROWS - 1 && rows.length > MAX_ROWS ? moreLink(rows.length - MAX_ROWS) : nothing),
+      )}
+    ${last && rows.length < MAX_ROWS ? ordersRow(last) : nothing}
+  </ul>`;
 }
-
-export const activitySection = () => html`${unreadNotices()}${nextThings()}${programmeLinks()}`;

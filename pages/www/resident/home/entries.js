@@ -1,9 +1,11 @@
-/// Bookings and recycling pickups as entries of Home and Orders. A weekly series is one entry.
+/// Orders, bookings and recycling pickups as entries of Home and Orders. A weekly series is one entry.
+import { now } from '../../shared/api.js';
 import { isStall } from '../../shared/features.js';
 import { illustration, itemPicture } from '../../shared/goods.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
+import { etaText, goodsSummary, isUnpaid, minutesLeft, shortNumber, stageOf, stageText } from '../orders.js';
 import { cachedGet } from '../shared/cache.js';
 import { me } from '../shared/frame.js';
 import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
@@ -18,7 +20,10 @@ import { texts } from './texts.js';
  * @property {string} title
  * @property {string} detail
  * @property {string} [series] how many dates a series has
- * @property {string} [alert] asks the resident to act
+ * @property {string} [status] shown on Home, where a confirmed entry has none
+ * @property {{text: string, action: string}} [alert] why the resident must act now, and the button's label
+ * @property {number} [minutes] until an order arrives
+ * @property {boolean} [isRunning] an order that is for now
  * @property {boolean} isOpen
  * @property {number} dueAt the time of the resident's next step
  */
@@ -43,6 +48,13 @@ export const bookingTitle = booking =>
 /** @param {Pickup} pickup */
 export const pickupTitle = ({ lines }) => texts.pickupOf(lines.map(nameOf).join(commonTexts.comma));
 
+/** @param {{heldUntil?: string}} held */
+function heldAlert({ heldUntil = '' }) {
+  const minutes = Math.ceil((Date.parse(heldUntil) - now()) / 60_000);
+  const left = minutes > 0 && minutes < 100 ? ` · ${texts.minutesLeft(minutes)}` : '';
+  return { text: `${texts.unconfirmed}${left}`, action: texts.confirm };
+}
+
 /**
  * @param {Booking} booking
  * @param {number} dates the open dates of its series
@@ -62,7 +74,13 @@ function bookingEntry(booking, dates) {
       ? (resource?.kind === 'room' || isStall(resource) ? texts.inUseUntil : texts.returnBy)(dayAndTime(end))
       : dayAndSpan(start, end),
     series: seriesId && (dates > 1 ? texts.datesLeft(dates) : texts.weekly),
-    alert: state === 'overdue' && !visit ? texts.overdue : state === 'held' ? texts.unconfirmed : '',
+    status: state === 'requested' ? texts.requested : '',
+    alert:
+      state === 'overdue' && !visit
+        ? { text: texts.overdue, action: texts.giveBack }
+        : state === 'held'
+          ? heldAlert(booking)
+          : undefined,
     isOpen: isOpen(booking),
     dueAt: Date.parse(isOut ? end : start),
   };
@@ -100,18 +118,38 @@ export function pickupEntry(pickup) {
     picture: itemPicture({ picture: lines[0]?.picture }),
     title: pickupTitle(pickup),
     detail: dayAndSpan(window.start, window.end),
-    alert: state === 'held' ? texts.unconfirmed : state === 'missed' ? texts.missed : '',
+    status: state === 'missed' ? texts.missed : '',
+    alert: state === 'held' ? heldAlert(pickup) : undefined,
     isOpen: ['held', 'booked', 'missed'].includes(state),
     dueAt: Date.parse(window.start),
   };
 }
 
-/** @param {import('../../types.js').Order} order */
-export const orderDueAt = ({ window, placedAt }) => Date.parse(window?.start ?? placedAt);
+/**
+ * @param {import('../../types.js').Order} order an open one
+ * @returns {Entry}
+ */
+export function orderEntry(order) {
+  const action = isUnpaid(order) ? texts.pay : stageOf(order) === 'atDoor' ? texts.showCode : '';
+  return {
+    path: `/resident/order/?id=${order.orderId}`,
+    picture: itemPicture(order.lines[0] ?? {}),
+    title: stageText(order),
+    detail: `${etaText(order)} · ${[shortNumber(order), goodsSummary(order)].join(' ').trim()}`,
+    alert: action ? { text: etaText(order), action } : undefined,
+    minutes: minutesLeft(order),
+    isRunning: !order.window || minutesLeft(order) !== undefined,
+    isOpen: true,
+    dueAt: Date.parse(order.window?.start ?? order.placedAt),
+  };
+}
+
+/** @param {Entry} entry */
+const rankOf = ({ alert, isRunning }) => (alert ? 0 : isRunning ? 1 : 2);
 
 /**
- * Sorts what needs an action first, and then by time.
- * @param {Pick<Entry, 'alert' | 'dueAt'>} one
- * @param {Pick<Entry, 'alert' | 'dueAt'>} other
+ * Sorts what needs an action first, then the running orders, and the rest by time.
+ * @param {Entry} one
+ * @param {Entry} other
  */
-export const byUrgency = (one, other) => Number(!one.alert) - Number(!other.alert) || one.dueAt - other.dueAt;
+export const byUrgency = (one, other) => rankOf(one) - rankOf(other) || one.dueAt - other.dueAt;

@@ -7,6 +7,7 @@ import { redraw, html, icon, nothing, repeat } from '../../shared/render.js';
 import { illustration, itemPicture } from '../../shared/goods.js';
 import { lazyView } from '../../shared/lazy.js';
 import { cityName, setTextSize, commonTexts, language, textSize } from '../../shared/i18n.js';
+import { couponStrip } from '../coupons/nearby.js';
 import { me, openPage, tabs } from '../shared/frame.js';
 import { errorNote, refreshOnEvents, cachedGet, refreshEvery, refresh, loadErrorOf } from '../shared/cache.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
@@ -15,14 +16,20 @@ import { cartBar } from '../shop/cart-bar.js';
 import {
   categories,
   categoryName,
+  eachSpecial,
   findSizes,
   itemsOf,
   point,
   popularPath,
+  productsOf,
   promiseText,
   recentOrders,
+  SPECIALS,
+  specialsPath,
 } from '../shop/catalogue.js';
-import { compactBuyRow, isSoldOut, nameButton, sizesOf } from '../shop/controls.js';
+import { compactAddButton } from '../shop/compact.js';
+import { isSoldOut, nameButton, priceOf, productPicture, shownSize, sizesOf } from '../shop/controls.js';
+import { earlySections, hasLoaded } from '../shop/first-screen.js';
 import { savedAddresses, importAddresses, deliveryPlace } from '../shop/addresses.js';
 import { texts as shopTexts } from '../shop/texts.js';
 import { texts } from './texts.js';
@@ -31,8 +38,8 @@ import { texts } from './texts.js';
 /** @typedef {import('../../shared/render.js').Template} Template */
 
 const SERVICES = /** @type {const} */ ([
-  ['borrow', '/resident/borrow/', 'drill', 'gold'],
   ['buy', '/resident/shop/', 'greens', 'leaf'],
+  ['borrow', '/resident/borrow/', 'drill', 'gold'],
   ['away', '/resident/away/', 'chair', 'rose'],
   ['visits', '/resident/borrow/#/visits', 'ladder', 'sky'],
 ]);
@@ -40,6 +47,7 @@ const MAX_CATEGORIES = 10;
 const MAX_TILES = 6;
 
 const sections = topDown();
+const largeSections = topDown();
 
 const none = () => /** @type {Template} */ (nothing);
 const activity = lazyView(() => import('./activity.js'), none);
@@ -53,64 +61,59 @@ function search(event) {
   location.assign(`/resident/search/?q=${encodeURIComponent(text)}`);
 }
 
-/** The operator's name, logo and welcome text. */
-function brandBar() {
-  const { name, logoId, welcome = [] } = city.brand ?? {};
-  const text = (welcome.find(each => each.language === language) ?? welcome[0])?.text;
-  return name || logoId || text
-    ? html`<aside class="bar">
-        ${icon('mark', 'mark')}<b class="grow">${name ?? cityName}<small>${text}</small></b>
-      </aside>`
-    : nothing;
+function welcome() {
+  const { name, welcome: all = [] } = city.brand ?? {};
+  const text = (all.find(each => each.language === language) ?? all[0])?.text;
+  return text ? html`<aside class="welcome"><b>${name ?? cityName}</b> ${text}</aside>` : nothing;
 }
 
 const header = () =>
-  html`${brandBar()}
-    <header class="hero">
-      <div class="row">
-        <h1 class="grow" tabindex="-1">
-          <a class="quiet" href="/resident/shop/#/${savedAddresses().length ? 'door' : 'place'}/home"
-            ><span>${deliveryPlace()?.address ?? shopTexts.chooseAddress}</span>${icon('down')}</a
-          >
-        </h1>
-        ${tabs('home')}<button
-          class="plain"
-          @click=${() => {
-            setTextSize(textSize() ? '' : 'elder');
-            redraw();
-          }}
+  html`<header class="hero tinted">
+    ${icon('mark', 'mark')}
+    <div class="row">
+      <h1 class="grow" tabindex="-1">
+        <a class="quiet" href="/resident/shop/#/${savedAddresses().length ? 'door' : 'place'}/home"
+          ><span>${deliveryPlace()?.address ?? shopTexts.chooseAddress}</span>${icon('down')}</a
         >
-          ${textSize() ? commonTexts.usualSize : commonTexts.largeType}</button
-        >${me.id ? nothing : html`<button class="plain" @click=${() => logIn(true)}>${commonTexts.logIn}</button>`}
-      </div>
-      <p class="terms">${promiseText()}</p>
-      <form class="find" role="search" @submit=${search}>
-        ${icon('search')}<input
-          type="search"
-          name="q"
-          enterkeyhint="search"
-          maxlength="60"
-          aria-label=${texts.search}
-          placeholder=${texts.searchExamples}
-        />
-      </form>
-    </header>`;
+      </h1>
+      ${tabs('home')}<button
+        class="plain"
+        @click=${() => {
+          setTextSize(textSize() ? '' : 'elder');
+          redraw();
+        }}
+      >
+        ${textSize() ? commonTexts.usualSize : commonTexts.largeType}</button
+      >${me.id ? nothing : html`<button class="plain" @click=${() => logIn(true)}>${commonTexts.logIn}</button>`}
+    </div>
+    <p class="terms">${promiseText()}</p>
+    <form class="find" role="search" @submit=${search}>
+      ${icon('search')}<input
+        type="search"
+        name="q"
+        enterkeyhint="search"
+        maxlength="60"
+        aria-label=${texts.search}
+        placeholder=${texts.searchExamples}
+      />
+    </form>
+  </header>`;
 
 function services() {
   const borrow = canBorrow(['rooms', 'tools', 'medicine', 'lockers', 'markets', 'care']);
   const isOffered = { borrow, away: canRecycle(), buy: true, visits: true };
-  // Waits until all tiles are known, because a late tile would shift the others as the user taps.
-  if (isOffered.borrow === undefined || isOffered.away === undefined) return null;
+  // The row stays empty until all tiles are known, because a late tile would shift the others as the user taps.
+  const isKnown = isOffered.borrow !== undefined && isOffered.away !== undefined;
   return html`<nav class="services" aria-label=${texts.services}>
-    ${SERVICES.filter(([name]) => isOffered[name]).map(
+    ${SERVICES.filter(([name]) => isKnown && isOffered[name]).map(
       ([name, path, shape, colour]) =>
         html` <a href=${path}
-          ><span class="grow"
+          >${illustration(shape, colour)}<span
             ><b>${texts[name].name}</b
             ><small
               >${name === 'away' && !canRecycle(['points']) ? texts.away.pickupsOnly : name === 'visits' && !canBorrow(['visits']) ? texts.visits.nearbyOnly : texts[name].what}</small
             ></span
-          >${illustration(shape, colour)}</a
+          ></a
         >`,
     )}
   </nav>`;
@@ -137,6 +140,17 @@ const categoryGrid = () =>
       </nav>`
     : nothing;
 
+/** @param {Product} product */
+function tile(product) {
+  const size = shownSize(product);
+  if (!size) return nothing;
+  return html`<li>
+    ${productPicture(product)}${nameButton(product)}
+    <p>${priceOf(size, product.sizes.length > 1)} <small>${sizesOf(product)}</small></p>
+    ${isSoldOut(product) ? html`<span class="chip off">${shopTexts.soldOut}</span>` : compactAddButton(product, size)}
+  </li>`;
+}
+
 /**
  * @param {string} title
  * @param {string} link
@@ -145,20 +159,13 @@ const categoryGrid = () =>
  */
 const productRow = (title, link, path, products) =>
   products.length
-    ? html`<section class="card">
+    ? html`<section class="card shelf">
         <div class="title">
           <h2>${title}</h2>
           <a href=${path}>${link}</a>
         </div>
         <ul class="tiles">
-          ${repeat(
-            products.slice(0, MAX_TILES),
-            product => product.id,
-            product =>
-              html`<li>
-                ${itemPicture(product)}${nameButton(product)}<small>${sizesOf(product)}</small>${compactBuyRow(product)}
-              </li>`,
-          )}
+          ${repeat(products.slice(0, MAX_TILES), product => product.id, tile)}
         </ul>
       </section>`
     : nothing;
@@ -178,37 +185,80 @@ function orderAgainRow() {
   );
 }
 
-function goods() {
-  /** @type {Product[]} */
-  const popular = cachedGet(popularPath())?.items ?? [];
+function popularRow() {
+  const popular = productsOf(cachedGet(popularPath()));
   const onSale = popular.filter(product => !isSoldOut(product) && !product.ageRestricted);
   const failure = !popular.length && loadErrorOf(popularPath());
-  return html`${failure ? errorNote(failure, () => refresh()) : nothing}${orderAgainRow()}${categoryGrid()}${productRow(
-    onSale.slice(0, MAX_TILES).every(product => product.bestSeller) ? shopTexts.popular : shopTexts.nearbyGoods,
-    texts.seeAll,
-    '/resident/shop/',
-    onSale,
+  return failure
+    ? errorNote(failure, () => refresh())
+    : productRow(
+        onSale.slice(0, MAX_TILES).every(product => product.bestSeller) ? shopTexts.popular : shopTexts.nearbyGoods,
+        texts.seeAll,
+        '/resident/shop/',
+        onSale,
+      );
+}
+
+const specialsRow = () =>
+  cachedGet(popularPath())?.hasSpecials
+    ? productRow(
+        shopTexts.specials,
+        texts.seeAll,
+        `/resident/shop/#/kind/${SPECIALS}`,
+        eachSpecial(cachedGet(specialsPath(MAX_TILES))?.items ?? []),
+      )
+    : nothing;
+
+/** Starts the requests for the resident's card. */
+const loadActivity = () => me.id && activity(module => module.loadActivity());
+
+/** Whether the goods were shown before the resident's card was known. Its place then keeps its full height. */
+let isCardReserved = false;
+
+function card() {
+  if (!me.id) return nothing;
+  const rows = hasLoaded(loadActivity) ? activity(module => module.activityRows(isCardReserved)) : undefined;
+  return isCardReserved || (rows && rows !== nothing)
+    ? html`<section class="card mine ${isCardReserved ? 'reserved' : ''}" aria-label=${texts.underWay}>
+        ${rows ?? html`<p class="ghost"></p>`}
+      </section>`
+    : nothing;
+}
+
+const programmes = () => (me.id ? activity(module => module.programmeLinks()) : nothing);
+
+/** The goods, and the sections below them. The first row is the last order, unless that loads late. */
+function goods() {
+  const early = point() ? earlySections(popularPath(), [loadActivity, orderAgainRow]) : [hasLoaded(loadActivity)];
+  if (!early || !(point() || early[0])) return html`<div class="awaited" aria-busy="true"></div>`;
+  isCardReserved ||= !early[0] && !textSize();
+  const again = early[1] ? orderAgainRow() : nothing;
+  const ifPlaced = (/** @type {() => unknown} */ section) => () => (point() ? section() : nothing);
+  return html`${again !== nothing ? again : ifPlaced(popularRow)()}${sections(
+    ifPlaced(couponStrip),
+    ifPlaced(() => (early[1] ? nothing : orderAgainRow())),
+    ifPlaced(specialsRow),
+    () => (textSize() ? nothing : programmes()),
+    () => nearby(module => module.festivalBanner(point())),
+    () => (again !== nothing ? popularRow() : nothing),
+    ifPlaced(categoryGrid),
+    () => nearby(module => module.nearbyCard(point())),
+    () => footer(module => module.siteFooter()),
   )}`;
 }
 
 /** @returns {import('../shared/frame.js').View} */
 function view() {
-  const tiles = services();
-  // In large text, the tiles follow the resident's activity.
-  const parts = sections(
-    () => (me.id ? activity(module => module.activitySection()) : nothing),
-    () => (textSize() ? tiles : nothing),
-    () => nearby(module => module.festivalBanner(point())),
-    () => (point() ? goods() : nothing),
-    () => nearby(module => module.nearbyCard(point())),
-    () => footer(module => module.siteFooter()),
-  );
+  const [tiles, lower] = [services(), goods()];
   return {
     title: '',
     header: header(),
     layout: 'snug home',
     footer: cartBar(),
-    content: tiles ? html`${textSize() ? nothing : tiles}${parts}` : nothing,
+    // In large text, the tiles follow the resident's card, whose height is known only once it has loaded.
+    content: textSize()
+      ? html`${welcome()}${largeSections(card, programmes, () => html`${tiles}${lower}`)}`
+      : html`${tiles}${welcome()}${card()}${lower}`,
   };
 }
 

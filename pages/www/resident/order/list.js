@@ -6,9 +6,10 @@ import { localDate, formatMoney, commonTexts } from '../../shared/i18n.js';
 import { topDown } from '../../shared/top-down.js';
 import { texts as pickupTexts } from '../away/texts.js';
 import { stateText } from '../borrow/my-bookings.js';
-import { unreadNotices } from '../changes/notices.js';
-import { bookingEntries, bookingsPath, byUrgency, orderDueAt, pickupEntry, pickupsPath } from '../home/entries.js';
-import { goodsSummary, hasEnded, formatMoment, shortNumber, stageText, etaText } from '../orders.js';
+import { noticeRows } from '../changes/notices.js';
+import { bookingEntries, bookingsPath, byUrgency, orderEntry, pickupEntry, pickupsPath } from '../home/entries.js';
+import { entryRow } from '../home/rows.js';
+import { goodsSummary, hasEnded, formatMoment, shortNumber, stageText } from '../orders.js';
 import { me } from '../shared/frame.js';
 import { cachedGet, errorNote, loadErrorOf, refresh } from '../shared/cache.js';
 import { moreButton, openedPages } from '../shared/paged-list.js';
@@ -17,53 +18,40 @@ import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Order} Order */
 
-/** @param {Order} order */
-const orderCard = order =>
-  html`<li class="card ${hasEnded(order) ? '' : 'warn'}">
-    <p class="title"><b>${stageText(order)}</b><small>${shortNumber(order)} ${storeNameOf(order)}</small></p>
-    <a class="order-row" href="?id=${order.orderId}"
-      >${itemPicture(order.lines[0] ?? {})}<span class="grow"
-        ><b>${goodsSummary(order)}</b>
-        <small class="line"
-          >${
-            hasEnded(order)
-              ? `${localDate(order.placedAt) === localDate(now()) ? `${commonTexts.today} ` : ''}${formatMoment(order.placedAt)}`
-              : etaText(order)
-          }</small
-        ></span
-      ><b class="price">${formatMoney(order.total)}</b>${icon('go')}</a
-    >
-    ${
-      hasEnded(order)
-        ? html`<a class="button" href="/resident/shop/?again=${order.orderId}#/basket">${texts.again}</a>`
-        : nothing
-    }
-  </li>`;
+/** @typedef {import('../home/entries.js').Entry & {createdAt: string, after?: import('../home/rows.js').Template}} Listed */
+
+/** Older notices appear as these are read. */
+const MAX_NOTICES = 3;
 
 /**
  * @param {import('../home/entries.js').Entry} entry
- * @param {string} state
+ * @param {string} status
  * @param {string} createdAt
+ * @returns {Listed}
  */
-const listed = ({ path, picture, title, detail, series, ...rank }, state, createdAt) => ({
-  ...rank,
-  createdAt,
-  card: html`<li class="card ${rank.alert ? 'warn' : ''}">
-    <p class="title"><b>${state}</b>${series ? html`<small>${series}</small>` : nothing}</p>
-    <a class="order-row" href=${path}
-      >${picture}<span class="grow"><b>${title}</b><small class="line">${detail}</small></span
-      >${icon('go')}</a
-    >
-  </li>`,
-});
+const listed = (entry, status, createdAt) => ({ ...entry, status, createdAt });
 
-/** @param {Order} order */
-const listedOrder = order => ({
-  isOpen: !hasEnded(order),
-  dueAt: orderDueAt(order),
-  createdAt: order.placedAt,
-  card: orderCard(order),
-});
+/**
+ * @param {Order} order
+ * @returns {Listed}
+ */
+function listedOrder(order) {
+  const { orderId, placedAt, total } = order;
+  if (!hasEnded(order)) return listed(orderEntry(order), '', placedAt);
+  const day = localDate(placedAt) === localDate(now()) ? `${commonTexts.today} ` : '';
+  const store = `${shortNumber(order)} ${storeNameOf(order)}`.trim();
+  return {
+    path: `?id=${orderId}`,
+    picture: itemPicture(order.lines[0] ?? {}),
+    title: goodsSummary(order),
+    status: stageText(order),
+    detail: [`${day}${formatMoment(placedAt)}`, formatMoney(total), store].filter(Boolean).join(' · '),
+    after: html`<a class="button plain repeat" href="/resident/shop/?again=${orderId}#/basket">${texts.again}</a>`,
+    isOpen: false,
+    dueAt: 0,
+    createdAt: placedAt,
+  };
+}
 
 /** @param {import('../../types.js').Pickup} pickup */
 function listedPickup(pickup) {
@@ -81,13 +69,13 @@ function source(path) {
 
 /**
  * @param {string} title
- * @param {{card: unknown}[]} entries
+ * @param {Listed[]} entries
  */
 const group = (title, entries) =>
   entries.length
     ? html`<h2>${title}</h2>
-        <ul class="stack">
-          ${entries.map(entry => entry.card)}
+        <ul class="card rows">
+          ${entries.map(entry => entryRow(entry, entry.after))}
         </ul>`
     : nothing;
 
@@ -99,7 +87,17 @@ const emptyCard = () =>
     <a class="button go" href="/resident/shop/">${texts.browse}</a>
   </div>`;
 
-function list() {
+function notices() {
+  const rows = noticeRows().slice(0, MAX_NOTICES);
+  return rows.length
+    ? html`<ul class="card rows">
+        ${rows.map(row => row())}
+      </ul>`
+    : nothing;
+}
+
+/** @returns {{current: unknown, past: unknown}} */
+function lists() {
   const pendingBefore = loading.uses;
   const orders = source(`/v1/orders?limit=20${me.query}`);
   const bookings = source(bookingsPath());
@@ -111,7 +109,8 @@ function list() {
     ...pickups.items.map(listedPickup),
   ];
   const failure = sources.map(({ path }) => !cachedGet(path) && loadErrorOf(path)).find(Boolean);
-  if (!all.length && !failure) return loading.uses > pendingBefore ? html`<p class="ghost"></p>` : emptyCard();
+  if (!all.length && !failure)
+    return { current: loading.uses > pendingBefore ? html`<p class="ghost"></p>` : emptyCard(), past: nothing };
   // Older entries wait for this source's next page, which would otherwise be inserted above them.
   const { path, completeSince } = sources.reduce((one, other) =>
     other.completeSince > one.completeSince ? other : one,
@@ -119,10 +118,21 @@ function list() {
   const ended = all
     .filter(entry => !entry.isOpen && Date.parse(entry.createdAt) >= completeSince)
     .sort((one, other) => Date.parse(other.createdAt) - Date.parse(one.createdAt));
-  return html`${failure ? errorNote(failure, () => refresh()) : nothing}${group(texts.current, all.filter(entry => entry.isOpen).sort(byUrgency))}${group(texts.past, ended)}${completeSince ? moreButton(path) : nothing}`;
+  return {
+    current: html`${failure ? errorNote(failure, () => refresh()) : nothing}${group(texts.current, all.filter(entry => entry.isOpen).sort(byUrgency))}`,
+    past: html`${group(texts.past, ended)}${completeSince ? moreButton(path) : nothing}`,
+  };
 }
 
 const sections = topDown();
 
 /** @returns {import('../shared/frame.js').View} */
-export const listView = () => ({ title: texts.orders, tab: 'orders', content: html`${sections(unreadNotices, list)}` });
+export const listView = () => ({
+  title: texts.orders,
+  tab: 'orders',
+  content: html`${sections(
+    () => lists().current,
+    notices,
+    () => lists().past,
+  )}`,
+});

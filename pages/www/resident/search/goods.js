@@ -4,13 +4,22 @@ import { itemPicture } from '../../shared/goods.js';
 import { cachedGet, loadErrorOf } from '../shared/cache.js';
 import { openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
 import { cartBar } from '../shop/cart-bar.js';
-import { point, productsPath, promiseText } from '../shop/catalogue.js';
-import { compactBuyRow, nameButton, sizesOf } from '../shop/controls.js';
+import { point, productsOf, productsPath, promiseText } from '../shop/catalogue.js';
+import { compactAddButton } from '../shop/compact.js';
+import { buyRow, isSoldOut, nameButton, priceOf, shownSize, sizesOf } from '../shop/controls.js';
 import { texts as shopTexts } from '../shop/texts.js';
 import { MAX_ROWS } from './groups.js';
 
 openBasket();
 syncBasketAcrossTabs();
+
+/** @param {import('../../types.js').Product} product */
+function compactBuyRow(product) {
+  const size = shownSize(product);
+  return size && !isSoldOut(product)
+    ? html`<div class="buy">${priceOf(size, product.sizes.length > 1)}${compactAddButton(product, size)}</div>`
+    : buyRow(product);
+}
 
 /** @param {import('../../types.js').Product} product */
 const row = product =>
@@ -28,7 +37,7 @@ function goodsGroup(query) {
   const path = productsPath(`&limit=${MAX_ROWS}&q=${encodeURIComponent(query)}`);
   const page = cachedGet(path);
   return {
-    rows: page?.items.map(row),
+    rows: page && productsOf(page).map(row),
     failure: loadErrorOf(path),
     // A space keeps the line's height while the delivery time loads.
     note: page?.approximate ? shopTexts.similar(query) : promiseText() || '\u00a0',

@@ -5,7 +5,7 @@ import './sheet-styles.js';
 import { html, icon, nothing, showToast } from '../../shared/render.js';
 import { formatPhone } from '../../shared/phone.js';
 import { goTo, routeParts } from '../shared/frame.js';
-import { pieceCount } from './basket.js';
+import { chooseDelivery, pieceCount } from './basket.js';
 import { texts as checkoutTexts } from './checkout/texts.js';
 import { currentAddress, savedAddresses, removeAddress, useAddress } from './addresses.js';
 import { goToNextStep, isStepByStep } from './steps.js';
@@ -16,6 +16,7 @@ import { goToNextStep, isStepByStep } from './steps.js';
 function choose(saved) {
   useAddress(saved);
   const from = routeParts()[1];
+  if (from !== 'me') chooseDelivery();
   if (from === 'home') location.assign('/resident/');
   else if (!from && pieceCount()) goToNextStep('door');
   else if (from !== 'me') goTo('');

@@ -44,7 +44,7 @@ import { canPayOnline } from '../shared/wallet.js';
 /** @typedef {{facilityId: string, name: string}} Locker */
 
 const MAX_QUANTITY = 99;
-const MAX_GRAMS = 100_000;
+export const MAX_GRAMS = 100_000;
 
 export const basket = {
   /** @type {Line[]} in the order in which they were added */
@@ -151,6 +151,11 @@ export function chooseFulfilment(fulfilment) {
   saveBasket();
 }
 
+/** A buyer who chooses a delivery address wants a delivery. A round or a machine keeps its own way. */
+export function chooseDelivery() {
+  if (!scopeId()) chooseFulfilment('delivery');
+}
+
 /** Whether the order is paid in advance. Otherwise it must be handed to a person. */
 export const isPrepaid = () => basket.method === 'credit' || basket.method === 'provider';
 
@@ -189,7 +194,18 @@ export const pieceCount = (lines = basket.lines) => lines.reduce((count, line) =
  * @param {Article} item
  * @returns {Article}
  */
-const articleOf = ({ sku, name, secondName, picture, photoId, category, size, storeId, price, formerPrice }) => ({
+export const articleOf = ({
+  sku,
+  name,
+  secondName,
+  picture,
+  photoId,
+  category,
+  size,
+  storeId,
+  price,
+  formerPrice,
+}) => ({
   sku,
   name,
   secondName,
@@ -265,28 +281,3 @@ export function basketTotal(lines = basket.lines) {
  * @param {Order['lines'][number]} line
  */
 export const storeOfLine = (order, line) => line.seenAtStoreId ?? order.storeId ?? order.onlyStoreId;
-
-/**
- * Replaces the cart with an earlier order's lines.
- * @param {Order} order
- */
-export function fillFromOrder(order) {
-  basket.lines = [];
-  for (const ordered of order.lines) {
-    const { sku, name = sku, quantity, unitPrice, substitution, weightGrams: grams } = ordered;
-    // A counter order has one line for each scale label.
-    const existing = grams && basket.lines.find(line => line.sku === sku);
-    if (existing) existing.grams = Math.min(MAX_GRAMS, (existing.grams ?? 0) + grams);
-    else
-      basket.lines.push({
-        ...articleOf({ ...ordered, name, storeId: storeOfLine(order, ordered) }),
-        isOldPrice: true,
-        quantity,
-        grams,
-        price: grams ? { ...unitPrice, amount: Math.round((unitPrice.amount * 1000) / grams) } : unitPrice,
-        isExact: substitution === 'refused',
-      });
-  }
-  Object.assign(basket, { fulfilment: order.fulfilment, window: null, locker: null });
-  saveBasket();
-}

@@ -1,19 +1,65 @@
-/// The cart's total as the buyer will pay it, which for a member of a programme is less the subsidy.
-import { lazyView } from '../../shared/lazy.js';
+/// The cart's total as the buyer will pay it: with each order's delivery fee, and less a programme's subsidy.
+import { formatMoney } from '../../shared/i18n.js';
 import { cachedGet } from '../shared/cache.js';
 import { me } from '../shared/frame.js';
-import { basketTotal } from './basket.js';
-import { allowancesPath } from './catalogue.js';
+import { basket, basketTotal } from './basket.js';
+import { allowancesPath, deliveryFee, sellers } from './catalogue.js';
+import { storeGroups } from './groups/plan.js';
+import { cartSubsidy, programmeFields, programmeLines } from './programmes/allowances.js';
+import { texts } from './texts.js';
 
-const programmes = lazyView(
-  () => import('./programmes/allowances.js'),
-  () => /** @type {number | null} */ (null),
-);
+/** @typedef {import('./groups/plan.js').Group} Group */
+
+/**
+ * A group's delivery fee, its total with that fee, and what it lacks for a delivery. Each is absent while unknown.
+ * @param {Group} group
+ */
+export function sumsOf({ storeId, seller = sellers()?.find(each => each.storeId === storeId), lines }) {
+  const goods = basketTotal(lines);
+  if (basket.fulfilment === 'pickup') return { total: goods };
+  const terms = deliveryFee(seller);
+  if (!goods || !terms) return {};
+  const fee = goods.amount > (terms.freeAbove?.amount ?? Infinity) ? 0 : terms.fee.amount;
+  const lacking = (terms.minimumOrder?.amount ?? 0) - goods.amount;
+  return {
+    fee: { ...goods, amount: fee },
+    total: { ...goods, amount: goods.amount + fee },
+    lacking: lacking > 0 ? { ...goods, amount: lacking } : undefined,
+  };
+}
+
+/** @returns {import('../../types.js').Money | undefined} the fees of all orders; undefined for a pickup, and while unknown */
+function deliveryFees() {
+  if (basket.fulfilment === 'pickup') return undefined;
+  const subsidised = { storeId: programmeFields().onlyStoreId, lines: programmeLines() };
+  const fees = [subsidised, ...storeGroups()].filter(({ lines }) => lines.length).map(group => sumsOf(group).fee);
+  return fees[0] && fees.every(Boolean)
+    ? { ...fees[0], amount: fees.reduce((sum, fee) => sum + (fee?.amount ?? 0), 0) }
+    : undefined;
+}
+
+/** Says which delivery fees the total includes. */
+export function feeNote() {
+  const fees = deliveryFees();
+  return !fees ? '' : fees.amount ? texts.withFee(formatMoney(fees)) : texts.freeDelivery;
+}
 
 /** @returns {import('../../types.js').Money | null} null while it is not known */
 export function totalToPay() {
-  const total = basketTotal();
-  if (!total || !me.id || !cachedGet(allowancesPath())?.items.length) return total;
-  const subsidy = programmes(({ cartSubsidy }) => cartSubsidy());
-  return subsidy === null ? null : { ...total, amount: total.amount - subsidy };
+  const goods = basketTotal();
+  return goods && { ...goods, amount: goods.amount - cartSubsidy() + (deliveryFees()?.amount ?? 0) };
+}
+
+/**
+ * Returns the value of the goods that the cart lacks for a delivery. A programme's goods have no minimum.
+ * @returns {import('../../types.js').Money | undefined}
+ */
+export function belowMinimumBy() {
+  const [minimum, total] = [basket.fulfilment === 'delivery' ? deliveryFee()?.minimumOrder : undefined, basketTotal()];
+  if (!minimum || !total || total.amount >= minimum.amount) return undefined;
+  /** @type {import('../../types.js').Allowance[]} */
+  const allowances = (me.id && cachedGet(allowancesPath())?.items) || [];
+  return allowances.some(({ goods }) => goods.some(({ sku }) => basket.lines.some(line => line.sku === sku)))
+    ? undefined
+    : { ...minimum, amount: minimum.amount - total.amount };
 }

@@ -3,13 +3,12 @@ import { html, icon, nothing, showToast } from '../../shared/render.js';
 import './sheet-styles.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { basket, saveBasket, chooseFulfilment, pieceCount, basketTotal, scope } from './basket.js';
-import { totalToPay } from './cart-total.js';
-import { belowMinimumBy, deliveryFee } from './catalogue.js';
-import { feeNote } from './controls.js';
-import { ensurePlan, storeGroups, unavailableLines } from './groups/plan.js';
+import { belowMinimumBy, feeNote, totalToPay } from './cart-total.js';
+import { deliveryFee } from './catalogue.js';
+import { ensurePlan, orderPosition, storeGroups, unavailableLines } from './groups/plan.js';
 import { texts as groupTexts } from './groups/texts.js';
 import { cartLines, groupCard, groupsTotal, unavailableCard } from './groups/views.js';
-import { programmeLines } from './programmes/allowances.js';
+import { cartSubsidy, programmeLines } from './programmes/allowances.js';
 import { closeSheet, sheetWithClose } from './sheets.js';
 import { checkOut, checkOutAt } from './steps.js';
 import { texts } from './texts.js';
@@ -59,7 +58,7 @@ function groupedContents() {
   return html`${heading()}${subsidised.length ? cartLines(subsidised) : nothing}
     <small>${groupTexts.severalStores(storeGroups().length)}</small>
     ${storeGroups().map(group => groupCard(group, action))}${unavailableCard()}${fulfilmentSwitch()}${groupsTotal()}
-    <button class="go big end" @click=${checkOut}>${texts.checkOut}</button>`;
+    <button class="go big end" @click=${checkOut}>${texts.checkOut} ${orderPosition()}</button>`;
 }
 
 export function cartContents() {
@@ -85,9 +84,9 @@ export function cartContents() {
           >`
         : nothing
     }
-    ${total && toPay && toPay.amount < total.amount ? html`<small>${texts.lessSubsidy(formatMoney({ ...total, amount: total.amount - toPay.amount }))}</small>` : nothing}
+    ${total && cartSubsidy() ? html`<small>${texts.lessSubsidy(formatMoney({ ...total, amount: cartSubsidy() }))}</small>` : nothing}
     <button class="go big end" @click=${checkOut}>
-      <span class="grow">${texts.checkOut}</span>${toPay ? formatMoney(toPay) : nothing}
+      <span class="grow">${texts.checkOut} ${orderPosition()}</span>${toPay ? formatMoney(toPay) : nothing}
     </button>`;
 }
 

@@ -7,7 +7,7 @@ import { me } from '../shared/frame.js';
 import { cachedGet } from '../shared/cache.js';
 import { userPlace } from '../shared/place.js';
 import { texts as residentTexts } from '../shared/texts.js';
-import { basket, basketTotal, scope, storeOfLine, supplyOf } from './basket.js';
+import { basket, scope, storeOfLine, supplyOf } from './basket.js';
 import { deliveryPlace } from './addresses.js';
 import { texts } from './texts.js';
 
@@ -38,6 +38,44 @@ export function productsPath(query) {
 
 /** The first page of the best sellers, which home and the shop both begin with. */
 export const popularPath = () => productsPath('&sort=popular&limit=24&everySpecial=true');
+
+/** @param {number} limit */
+export const specialsPath = limit => productsPath(`&limit=${limit}&special=true&everySpecial=true`);
+
+/**
+ * Replaces a size with another store's special price, unless that store supplies it later.
+ * @param {Size} size
+ * @returns {Size & {regular?: Size}} `regular` is the item that was replaced
+ */
+function atSpecialPrice(size) {
+  const { specialElsewhere: special, ...regular } = size;
+  return special && !(special.availability === 'later' && size.availability === 'now')
+    ? { ...regular, ...special, regular }
+    : size;
+}
+
+/**
+ * Returns a page's products at their lowest prices. Every list uses it, so that an item has one price.
+ * @param {{items: Product[]} | undefined} page
+ * @returns {Product[]}
+ */
+export const productsOf = page =>
+  (page?.items ?? []).map(product => ({
+    ...product,
+    sizes: product.sizes.map(atSpecialPrice).sort((one, other) => one.price.amount - other.price.amount),
+  }));
+
+/**
+ * Makes a product of each reduced size. Of several stores' specials, it keeps the first, which is the cheapest.
+ * @param {Product[]} products
+ * @returns {Product[]}
+ */
+export const eachSpecial = products =>
+  products.flatMap(product =>
+    product.sizes
+      .filter((size, at, all) => size.formerPrice && all.findIndex(other => other.size === size.size) === at)
+      .map(size => ({ ...product, id: size.storeId + size.sku, sizes: [size] })),
+  );
 
 /** The ID of the category Specials, which the API has as a filter. No store's category can have it. */
 export const SPECIALS = '_specials';
@@ -82,31 +120,18 @@ export const sameAsQuery = items => `&limit=${MAX_ITEMS}&sameAs=${items.slice(0,
  * @param {string[]} items each as `storeId:sku`
  */
 export function findSizes(items, path = productsPath(sameAsQuery(items))) {
-  /** @type {Product[]} */
-  const products = (items.length && cachedGet(path)?.items) || [];
+  const products = items.length ? productsOf(cachedGet(path)) : [];
   const all = products.flatMap(product => product.sizes.map(size => ({ product, size })));
   return [...new Set(items.flatMap(item => all.filter(({ size }) => size.sameAs?.includes(item))))];
 }
 
+export const recentOrdersPath = () => `/v1/orders?limit=20${me.query}`;
+
 /** @returns {import('../../types.js').Order[] | undefined} the resident's latest orders, newest first */
-export const recentOrders = () => (me.id ? cachedGet(`/v1/orders?limit=20${me.query}`)?.items : []);
+export const recentOrders = () => (me.id ? cachedGet(recentOrdersPath())?.items : []);
 
 /** @returns {Seller[] | undefined} the stores that serve the place, best first */
 export const sellers = () => (point() ? cachedGet(sellersPath())?.items : []);
-
-/**
- * Returns the campaigns of the stores that serve the place. One page has all of a small city's, and loads in parallel
- * with the stores.
- * @returns {import('../../types.js').Campaign[]}
- */
-export function campaigns() {
-  const ids = scope.storeId ? [scope.storeId] : (sellers()?.map(({ storeId }) => storeId) ?? []);
-  const all = cachedGet('/v1/campaigns');
-  const page = all?.nextCursor && ids.length ? cachedGet(`/v1/campaigns?storeId=${ids.join('&storeId=')}`) : all;
-  /** @type {import('../../types.js').Campaign[]} */
-  const items = page?.items ?? [];
-  return items.filter(({ storeIds }) => ids.some(id => storeIds.includes(id)));
-}
 
 /** Says that the place's store is closed, if it has no other; empty otherwise. */
 export function closedText() {
@@ -154,20 +179,6 @@ function opening(at) {
         : formatDay(localDate(at)),
     formatTime(at),
   );
-}
-
-/**
- * Returns the value of the goods that the cart lacks for a delivery. A programme's goods have no minimum.
- * @returns {import('../../types.js').Money | undefined}
- */
-export function belowMinimumBy() {
-  const [minimum, total] = [basket.fulfilment === 'delivery' ? deliveryFee()?.minimumOrder : undefined, basketTotal()];
-  if (!minimum || !total || total.amount >= minimum.amount) return undefined;
-  /** @type {import('../../types.js').Allowance[]} */
-  const allowances = (me.id && cachedGet(allowancesPath())?.items) || [];
-  return allowances.some(({ goods }) => goods.some(({ sku }) => basket.lines.some(line => line.sku === sku)))
-    ? undefined
-    : { ...minimum, amount: minimum.amount - total.amount };
 }
 
 export const allowancesPath = () => (me.isAgent ? `/v1/allowances?residentId=${me.id}` : '/v1/allowances');

@@ -1,19 +1,18 @@
 /// Prices, and the buttons that fill the cart. Home, the shop and checkout share them.
 import { html, icon, nothing } from '../../shared/render.js';
+import { itemPicture } from '../../shared/goods.js';
 import { nameOf, localizeSize } from '../../shared/names.js';
 import { priceOfWeight, shownGrams, shownUnit, weight, usesPounds } from '../../shared/weights.js';
 import { unitPrice } from '../../shared/unit-price.js';
 import { formatMoney } from '../../shared/i18n.js';
-import { basket, countOf, gramsOf, setQuantity, setWeight, basketTotal } from './basket.js';
-import { deliveryFee, isAheadOnly, itemOf } from './catalogue.js';
+import { countOf, gramsOf, setQuantity, setWeight } from './basket.js';
+import { isAheadOnly, itemOf } from './catalogue.js';
 import { openSheet } from './sheets.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').ProductSize} Item */
 /** @typedef {import('../../types.js').Product} Product */
 
-/** A row names only this many sizes, because some lists have dozens. */
-const MAX_LABELS = 3;
 const FIRST_GRAMS = usesPounds() ? shownGrams() : 500;
 const STEP_GRAMS = usesPounds() ? shownGrams() / 4 : 250;
 
@@ -33,7 +32,7 @@ const stepWeight = (item, grams) => setWeight(item, Math.round(Math.round(grams 
  */
 export function priceTag(price, suffix = '', prefix = '', former) {
   const [, sign, digits] = /^(\D*)(.*)$/.exec(formatMoney(price)) ?? [];
-  return html`<span class="cost ${former ? 'reduced' : ''}"
+  return html`<span class="cost"
     >${prefix ? html`<small>${prefix}</small>` : nothing}<i>${sign}</i>${digits}${
       suffix ? html`<small>${suffix}</small>` : nothing
     }${former ? struckOut(former) : nothing}</span
@@ -114,24 +113,42 @@ export const cartBadge = count =>
 export const isSoldOut = product => product.sizes.every(size => size.availability === 'sold_out');
 
 /** @param {Product} product */
-const countIn = ({ sizes }) => sizes.reduce((count, size) => count + countOf(size), 0);
+export const countIn = ({ sizes }) => sizes.reduce((count, size) => count + countOf(size), 0);
 
 /**
- * Describes a product's sizes, such as `250 ml / 1 L`, with the unit price of the size whose price is shown.
+ * The size whose price stands for the product.
  * @param {Product} product
  */
-export function sizesOf({ sizes }) {
-  const labels = [...new Set(sizes.flatMap(({ size }) => size ?? []))].map(localizeSize);
-  const shown = sizes.find(each => each.availability !== 'sold_out') ?? sizes[0];
+export const shownSize = ({ sizes }) => sizes.find(each => each.availability !== 'sold_out') ?? sizes[0];
+
+/**
+ * Renders a product's size, or the number of its sizes, with the unit price of the size whose price is shown.
+ * @param {Product} product
+ * @param {string} [more] a further fact
+ */
+export function sizesOf(product, more) {
+  const { sizes } = product;
+  const [label, ...others] = new Set(sizes.flatMap(({ size }) => size ?? []));
+  const shown = shownSize(product);
   return [
-    (labels.length > MAX_LABELS ? [...labels.slice(0, MAX_LABELS), '…'] : labels).join(' / '),
+    others.length ? texts.sizeCount(others.length + 1) : label && localizeSize(label),
     shown && unitPrice(shown),
     sizes[0]?.unit === 'weight' && texts.byWeight,
     sizes.every(isAheadOnly) && texts.aheadOnly,
-    sizes.some(each => each.specialElsewhere) && texts.specialElsewhere,
+    more,
   ]
     .filter(Boolean)
-    .join(' · ');
+    .map((fact, at) => html`${at ? ' · ' : ''}<span class="fact">${fact}</span>`);
+}
+
+/**
+ * A product's picture, with the discount of the size whose price is shown.
+ * @param {Product} product
+ */
+export function productPicture(product) {
+  const { price, formerPrice } = shownSize(product) ?? {};
+  const percent = price && formerPrice && Math.floor((100 * (formerPrice.amount - price.amount)) / formerPrice.amount);
+  return html`${itemPicture(product)}${percent ? html`<span class="discount">${texts.discount(percent)}</span>` : nothing}`;
 }
 
 /**
@@ -147,15 +164,15 @@ export const nameButton = product =>
  * Stores can give one name to goods of their own, such as bread.
  * @param {Item[]} sizes
  */
-const chooseText = sizes =>
+export const chooseText = (sizes, forSizes = texts.chooseSize) =>
   sizes.every(({ size }) => size === sizes[0]?.size) && sizes[0]?.storeId !== sizes[1]?.storeId
     ? texts.chooseStore
-    : texts.chooseSize;
+    : forSizes;
 
 /** @param {Product} product */
 export function buyRow(product) {
   const { sizes } = product;
-  const size = sizes.find(each => each.availability !== 'sold_out') ?? sizes[0];
+  const size = shownSize(product);
   if (!size) return nothing;
   if (isSoldOut(product))
     return html`<div class="buy">${priceOf(size)}<span class="chip off">${texts.soldOut}</span></div>`;
@@ -167,36 +184,7 @@ export function buyRow(product) {
       aria-haspopup="dialog"
       @click=${() => openSheet('item', product)}
     >
-      ${chooseText(sizes)}<span class="sr"> ${nameOf(product)}</span>${cartBadge(countIn(product))}
+      ${chooseText(sizes, texts.sizes)}<span class="sr"> ${nameOf(product)}</span>${cartBadge(countIn(product))}
     </button>
   </div>`;
-}
-
-/**
- * The price and add button for a tile, which has no room for a quantity stepper.
- * @param {Product} product
- */
-export function compactBuyRow(product) {
-  const { sizes } = product;
-  const size = sizes.find(each => each.availability !== 'sold_out');
-  if (!size) return buyRow(product);
-  const isOne = sizes.length === 1;
-  return html`<div class="buy">
-    ${priceOf(size, !isOne)}<button
-      class="add go"
-      aria-label=${isOne ? texts.add(nameOf(size)) : `${chooseText(sizes)} ${nameOf(product)}`}
-      @click=${() => (isOne ? addOne(itemOf(product, size)) : openSheet('item', product))}
-    >
-      ${icon('plus')}${cartBadge(countIn(product))}
-    </button>
-  </div>`;
-}
-
-/** The delivery fee for the current cart, as text. */
-export function feeNote() {
-  const terms = basket.fulfilment === 'delivery' ? deliveryFee() : undefined;
-  if (!terms) return '';
-  return !terms.fee.amount || (basketTotal()?.amount ?? 0) > (terms.freeAbove?.amount ?? Infinity)
-    ? texts.freeDelivery
-    : texts.plusFee(formatMoney(terms.fee));
 }

@@ -1,28 +1,30 @@
 /// The shop: categories, search results, and what the resident buys most.
 import { redraw, html, icon, nothing, repeat } from '../../shared/render.js';
 import { topDown } from '../../shared/top-down.js';
-import { itemPicture } from '../../shared/goods.js';
 import { lazyView } from '../../shared/lazy.js';
-import { commonTexts } from '../../shared/i18n.js';
+import { commonTexts, textSize } from '../../shared/i18n.js';
 import { goTo, tabs } from '../shared/frame.js';
 import { errorNote, cachedGet, refresh, loadErrorOf } from '../shared/cache.js';
-import { basket, scope } from './basket.js';
+import { basket, lineKey, scope } from './basket.js';
 import { cart, cartBar } from './cart-bar.js';
 import {
   SPECIALS,
-  campaigns,
   categories,
   categoryName,
+  eachSpecial,
   findSizes,
   itemsOf,
   noDeliveryReason,
   popularPath,
+  productsOf,
   productsPath,
   promiseText,
   recentOrders,
   sellerName,
+  specialsPath,
 } from './catalogue.js';
-import { buyRow, isSoldOut, nameButton, sizesOf } from './controls.js';
+import { buyRow, isSoldOut, nameButton, productPicture, sizesOf } from './controls.js';
+import { earlySections } from './first-screen.js';
 import { savedAddresses, deliveryPlace } from './addresses.js';
 import { texts } from './texts.js';
 
@@ -33,30 +35,18 @@ import { texts } from './texts.js';
 
 const PAGE_SIZE = 40;
 const MAX_FAVOURITES = 4;
+const MAX_SPECIALS = 3;
 /** A pause in typing after which the search runs, in ms. */
 const DEBOUNCE_MS = 250;
 
-const nearby = lazyView(
-  () => import('./seller/nearby.js'),
-  () => /** @type {import('../../shared/render.js').Template} */ (nothing),
-);
-
-const offers = lazyView(
-  () => import('../coupons/offers.js'),
-  () => /** @type {import('../../shared/render.js').Template} */ (nothing),
-);
-
-const notFound = lazyView(
-  () => import('./not-found.js'),
-  () => /** @type {import('../../shared/render.js').Template} */ (nothing),
-);
-
-const noDelivery = lazyView(
-  () => import('./no-delivery.js'),
-  () => /** @type {import('../../shared/render.js').Template} */ (nothing),
-);
+const none = () => /** @type {import('../../shared/render.js').Template} */ (nothing);
+const nearby = lazyView(() => import('./seller/nearby.js'), none);
+const coupons = lazyView(() => import('../coupons/nearby.js'), none);
+const notFound = lazyView(() => import('./not-found.js'), none);
+const noDelivery = lazyView(() => import('./no-delivery.js'), none);
 
 const sections = topDown();
+const lowerSections = topDown();
 
 /** Matches screens on which the cart is beside the goods. shop.css uses the same breakpoint. */
 const wide = matchMedia('(min-width: 64em)');
@@ -89,21 +79,7 @@ addEventListener(
   { passive: true },
 );
 
-/**
- * Gives each special a row of its own, because its price holds at one store.
- * @param {Product[]} products
- */
-const specialRows = products =>
-  products.flatMap(product =>
-    product.sizes.map(size => ({
-      ...product,
-      id: size.storeId + size.sku,
-      sizes: [size],
-      storeName: sellerName(size.storeId),
-    })),
-  );
-
-/** @param {(Product & {storeName?: string})[]} products */
+/** @param {Product[]} products */
 export const productList = products =>
   html`<ul class="goods">
     ${repeat(
@@ -111,10 +87,8 @@ export const productList = products =>
       product => product.id,
       product =>
         html` <li class="ware ${isSoldOut(product) ? 'out' : ''}">
-          ${itemPicture(product)}
-          <div class="grow">
-            ${nameButton(product)}<small>${[sizesOf(product), product.storeName].filter(Boolean).join(' · ')}</small>${buyRow(product)}
-          </div>
+          ${productPicture(product)}
+          <div class="grow">${nameButton(product)}<small>${sizesOf(product)}</small>${buyRow(product)}</div>
         </li>`,
     )}
   </ul>`;
@@ -123,7 +97,7 @@ export const productList = products =>
  * Returns the products that the resident orders most often.
  * @returns {Product[]}
  */
-function favouriteProducts() {
+function favourites() {
   /** @type {Map<string, number>} */
   const orderCounts = new Map();
   for (const item of recentOrders()?.flatMap(itemsOf) ?? []) orderCounts.set(item, (orderCounts.get(item) ?? 0) + 1);
@@ -131,18 +105,32 @@ function favouriteProducts() {
     .sort((one, other) => other[1] - one[1])
     .slice(0, MAX_FAVOURITES)
     .map(([item]) => item);
-  return [...new Set(findSizes(items).map(({ product }) => product))].filter(product => !product.ageRestricted);
+  return [...new Set(findSizes(items).map(({ product }) => product))];
 }
 
 /**
  * @param {string} title
  * @param {Product[]} products
+ * @param {string} [storeName]
  */
-const titledList = (title, products) =>
+const titledList = (title, products, storeName) =>
   products.length
-    ? html`<h2>${title}</h2>
+    ? html`<h2>${title}${storeName ? html` <small>${texts.atStore(storeName)}</small>` : nothing}</h2>
         ${productList(products)}`
     : nothing;
+
+/**
+ * Lists specials under the name of their store.
+ * @param {Product[]} specials each with one size
+ */
+const specialLists = specials =>
+  [...new Set(specials.map(({ sizes }) => sizes[0]?.storeId ?? ''))].map(storeId =>
+    titledList(
+      texts.specials,
+      specials.filter(({ sizes }) => sizes[0]?.storeId === storeId),
+      scope.storeId ? '' : sellerName(storeId),
+    ),
+  );
 
 /**
  * Keeps the search in the URL, without a history entry for each letter.
@@ -180,7 +168,7 @@ function loadProducts(path, isSearch) {
         more: false,
         failure: loadErrorOf(next),
       };
-    items.push(...body.items.filter((/** @type {Product} */ { id }) => !items.some(each => each.id === id)));
+    items.push(...productsOf(body).filter(({ id }) => !items.some(each => each.id === id)));
     next = body.nextCursor ? `${path}&cursor=${encodeURIComponent(body.nextCursor)}` : '';
   }
   lastResults = isSearch ? items : [];
@@ -198,7 +186,7 @@ function header(query, store) {
     // Closes a phone's keyboard.
     /** @type {HTMLElement | null} */ (document.querySelector('h1'))?.focus();
   };
-  return html`<header class="bar seek">
+  return html`<header class="bar seek tinted">
       <a class="button plain square" href="/resident/${store ? 'shop/' : ''}" aria-label=${commonTexts.back}
         >${icon('back')}</a
       >
@@ -216,8 +204,7 @@ function header(query, store) {
       </form>
       ${tabs()}
     </header>
-    ${store?.card}
-    <a class="note promise" href=${savedAddresses().length ? '#/door/shop' : '#/place'}
+    <a class="promise tinted" href=${savedAddresses().length ? '#/door/shop' : '#/place'}
       ><b>${(store?.promise ?? promiseText()) || commonTexts.loading}</b
       ><span class="to"
         >${
@@ -226,7 +213,7 @@ function header(query, store) {
             : texts.chooseAddress
         }</span
       >${icon('down')}</a
-    >`;
+    >${store?.card}`;
 }
 
 /**
@@ -258,6 +245,54 @@ function rail(current) {
     </nav>`;
 }
 
+const loadingRows = () =>
+  html`<div class="stack empty late">
+    <p class="ghost"></p>
+    <p class="ghost"></p>
+  </div>`;
+
+/**
+ * The shop's first view. A section that loads later than the best sellers follows them instead of pushing them down.
+ * @param {Product[]} products
+ * @param {import('../../shared/render.js').Template} end
+ * @param {StoreHeader} [store]
+ */
+function forYou(products, end, store) {
+  const specials = () => eachSpecial(cachedGet(specialsPath(MAX_FAVOURITES + MAX_SPECIALS))?.items ?? []);
+  const strip = () => (store || textSize() ? coupons(module => module.couponStrip()) : nothing);
+  const early = earlySections(popularPath(), [strip, favourites, specials]);
+  // The place of the stores and coupons has a fixed height.
+  const stores = store
+    ? nothing
+    : html`<div class="sellers">${early && nearby(module => module.sellersNearby())}</div>`;
+  if (!early) return html`${stores}${loadingRows()}`;
+  const shown = new Set();
+  /** Leaves out the rows that stand further up, and age-restricted goods, which a resident must look for. */
+  const unseen = (/** @type {Product[]} */ list, most = Infinity) => {
+    const keyOf = (/** @type {Product} */ { sizes }) => sizes.map(lineKey).join();
+    const kept = list.filter(product => !product.ageRestricted && !shown.has(keyOf(product))).slice(0, most);
+    for (const product of kept) shown.add(keyOf(product));
+    return kept;
+  };
+  const optional = [
+    strip,
+    () => titledList(texts.usual, unseen(favourites())),
+    () => specialLists(unseen(specials(), MAX_SPECIALS)),
+  ];
+  const bestSellers = products.filter(product => product.bestSeller);
+  return html`${products.length ? stores : nothing}${optional.map((section, at) => (early[at] ? section() : nothing))}
+  ${bestSellers.length ? titledList(store?.popular ?? texts.popular, unseen(bestSellers)) : titledList(texts.allGoods, unseen(products))}
+  ${lowerSections(...optional.map((section, at) => () => (early[at] ? nothing : section())), () =>
+    titledList(texts.moreGoods, unseen(products)),
+  )}
+  ${products.length && !shown.size ? html`<p class="soft">${texts.chooseCategory}</p>` : nothing}${end}`;
+}
+
+function showMore() {
+  paging.pages++;
+  redraw();
+}
+
 /**
  * @param {string} query
  * @param {string} categoryId
@@ -267,92 +302,64 @@ function rail(current) {
 export function goodsView(query, categoryId, store) {
   const path = query
     ? productsPath(`&limit=${PAGE_SIZE}&q=${encodeURIComponent(query)}`)
-    : categoryId
-      ? productsPath(
-          `&limit=${PAGE_SIZE}&${categoryId === SPECIALS ? 'special=true&everySpecial=true' : `category=${encodeURIComponent(categoryId)}`}`,
-        )
-      : popularPath();
+    : categoryId === SPECIALS
+      ? specialsPath(PAGE_SIZE)
+      : categoryId
+        ? productsPath(`&limit=${PAGE_SIZE}&category=${encodeURIComponent(categoryId)}`)
+        : popularPath();
   const { items, isComing, more, failure } = loadProducts(path, Boolean(query));
-  const isApproximate = cachedGet(path)?.approximate;
-  const favourites = query || categoryId ? [] : favouriteProducts();
+  const isSimilar = cachedGet(path)?.approximate && items.length;
   const at = categories().findIndex(({ id }) => id === categoryId);
   const [category, following] = at < 0 ? [] : categories().slice(at);
-  const isWaiting = isComing && !items.length;
-  // Age-restricted goods are shown only to a resident who looks for them.
-  const others = items.filter(
-    ({ id, ageRestricted }) => (query || categoryId || !ageRestricted) && !favourites.some(each => each.id === id),
-  );
-  const bestSellers = others.filter(product => product.bestSeller);
+  const end = html`${
+      failure
+        ? errorNote(failure, () => refresh('/v1/products'))
+        : items.length
+          ? nothing
+          : isComing
+            ? loadingRows()
+            : notFound(module => module.nothingFound(query))
+    }
+    <p class="sr" role="status">${isComing ? '' : texts.found(items.length, more)}</p>
+    ${
+      more
+        ? html`<button class="more" @click=${showMore}>${texts.more}</button>`
+        : isComing
+          ? nothing
+          : following
+            ? html`<a class="button plain onward" href="#/kind/${encodeURIComponent(following.id)}"
+                >${texts.nextCategory(categoryName(following))}${icon('go')}</a
+              >`
+            : query && !isSimilar
+              ? notFound(module => module.otherSearchLinks(query))
+              : nothing
+    }`;
+  const list = () =>
+    html`${
+      isSimilar
+        ? html`<p class="soft similar">${texts.similar(query)}</p>
+            ${notFound(module => module.otherSearchLinks(query))}`
+        : nothing
+    }
+    ${
+      categoryId === SPECIALS
+        ? // Each page has its own headings, so that the next page adds rows only at the end.
+          Array.from({ length: paging.pages }, (_, page) =>
+            specialLists(eachSpecial(items.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE))),
+          )
+        : titledList(query ? texts.results : category ? categoryName(category) : texts.allGoods, items)
+    }${end}`;
+  const goods = query || categoryId ? list() : forYou(items, end, store);
+  const notice = () => (noDeliveryReason() ? noDelivery(module => module.noDeliveryNotice()) : nothing);
+  // The goods wait for the notice only if none of them can be delivered now.
+  const mayLackDelivery = items.length && items.every(({ sizes }) => sizes.every(size => size.availability !== 'now'));
   return {
     title: store?.name ?? texts.shop,
     header: header(query, store),
     layout: 'aisles',
     footer: cartBar(),
     content: html`${rail(query ? null : categoryId)}
-      <div class="wares">
-        ${sections(
-          () => (noDeliveryReason() ? noDelivery(module => module.noDeliveryNotice()) : nothing),
-          () => (query || categoryId || scope.storeId ? nothing : nearby(module => module.sellersNearby())),
-          () =>
-            query || categoryId || !campaigns().length ? nothing : offers(module => module.shopOffers(campaigns())),
-          () => (query || categoryId ? nothing : titledList(texts.usual, favourites)),
-          () => html`
-            ${
-              isApproximate && items.length
-                ? html`<p class="soft similar">${texts.similar(query)}</p>
-                    ${notFound(module => module.otherSearchLinks(query))}`
-                : nothing
-            }
-            ${titledList(store?.popular ?? texts.popular, bestSellers)}
-            ${titledList(
-              query
-                ? texts.results
-                : category
-                  ? categoryName(category)
-                  : bestSellers.length
-                    ? texts.moreGoods
-                    : texts.allGoods,
-              categoryId === SPECIALS ? specialRows(others) : others.filter(product => !product.bestSeller),
-            )}
-            ${
-              failure
-                ? errorNote(failure, () => refresh('/v1/products'))
-                : isWaiting
-                  ? html`<div class="stack empty late">
-                      <p class="ghost"></p>
-                      <p class="ghost"></p>
-                    </div>`
-                  : items.length
-                    ? others.length || favourites.length
-                      ? nothing
-                      : html`<p class="soft">${texts.chooseCategory}</p>`
-                    : notFound(module => module.nothingFound(query))
-            }
-            <p class="sr" role="status">${isComing ? '' : texts.found(items.length, more)}</p>
-            ${
-              more
-                ? html`<button
-                    class="more"
-                    @click=${() => {
-                      paging.pages++;
-                      redraw();
-                    }}
-                  >
-                    ${texts.more}
-                  </button>`
-                : isComing
-                  ? nothing
-                  : following
-                    ? html`<a class="button plain onward" href="#/kind/${encodeURIComponent(following.id)}"
-                        >${texts.nextCategory(categoryName(following))}${icon('go')}</a
-                      >`
-                    : query && !(isApproximate && items.length)
-                      ? notFound(module => module.otherSearchLinks(query))
-                      : nothing
-            }
-          `,
-        )}
-      </div>
+      <div class="wares">${mayLackDelivery ? sections(notice, () => goods) : [notice(), goods]}</div>
       ${
         wide.matches
           ? cart(module => html`<aside class="stack beside" aria-label=${texts.cart}>${module.cartContents()}</aside>`)

@@ -39,15 +39,25 @@ function descriptionParts(description) {
 }
 
 /**
- * Offers the same goods at another store's special price.
- * @param {ReturnType<typeof itemOf>} item
+ * The same goods at another store: at the regular price of the store that is asked first, which may save a second
+ * order, or at a special price that can only be ordered ahead.
+ * @param {ReturnType<typeof itemOf> & {regular?: import('../../types.js').ProductSize}} item
  */
-function specialRow(item) {
-  if (!item.specialElsewhere) return nothing;
-  const special = { ...item, ...item.specialElsewhere };
-  return html`<div class="row wrap">
-    <span class="grow">${texts.specialElsewhere}<small>${sellerName(special.storeId)}</small></span
-    >${priceOf(special)}${stepper(special, item.unit === 'weight')}
+const otherOffer = item =>
+  item.regular
+    ? { ...item, formerPrice: undefined, ...item.regular }
+    : item.specialElsewhere && { ...item, ...item.specialElsewhere };
+
+/** @param {ReturnType<typeof itemOf>} item */
+function otherOfferRow(item) {
+  const other = otherOffer(item);
+  if (!other) return nothing;
+  return html`<div class="row wrap other-offer">
+    <span class="grow"
+      >${item.specialElsewhere ? texts.specialElsewhere : texts.regularElsewhere}<small
+        >${[sellerName(other.storeId), isAheadOnly(other) && texts.aheadOnly].filter(Boolean).join(' · ')}</small
+      ></span
+    >${priceOf(other)}${stepper(other, item.unit === 'weight')}
   </div>`;
 }
 
@@ -131,9 +141,9 @@ export function itemSheet(product) {
           ? html`<div class="row"><b class="grow">${texts.inCart}</b>${stepper(item, isWeighed)}</div>`
           : nothing
       }
-      ${specialRow(item)}${description.rows}${sellerRow(item.storeId)}
+      ${otherOfferRow(item)}${description.rows}${sellerRow(item.storeId)}
       ${
-        countOf(item) || countOf({ ...item, ...item.specialElsewhere })
+        countOf(item) || countOf(otherOffer(item) ?? item)
           ? html`<button class="big go end" @click=${closeSheet}>${texts.done}</button>`
           : html`<button class="big go end" ?disabled=${size.availability === 'sold_out'} @click=${add}>
               <span class="grow">${size.availability === 'sold_out' ? texts.soldOut : texts.addToCart}</span

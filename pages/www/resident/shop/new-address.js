@@ -11,7 +11,7 @@ import { loadStored } from '../offline.js';
 import { goTo, routeParts, me } from '../shared/frame.js';
 import { cachedGet } from '../shared/cache.js';
 import { userPlace, setHome } from '../shared/place.js';
-import { pieceCount, scope } from './basket.js';
+import { chooseDelivery, pieceCount, scope } from './basket.js';
 import { currentAddress, savedAddresses, deliveryPlace, useAddress } from './addresses.js';
 import { goToNextStep } from './steps.js';
 
@@ -111,6 +111,7 @@ export function placeView() {
     button: texts.deliverHere,
     save: address => {
       setHome(address);
+      chooseDelivery();
       if (back === '#/') goTo('');
       else location.assign(back);
     },
@@ -143,6 +144,7 @@ export function newAddressView(from) {
       if (!recipient().phone.trim()) throw new UserError(texts.typePhone);
       const number = typed.phone === undefined && savedPhone() ? savedPhone() : await readPhone(recipient().phone);
       useAddress({ ...address, name, phone: number, note: '' });
+      if (from !== 'me') chooseDelivery();
       saveDraft(`recipient ${me.id}`, null);
       typed = {};
       if (from === 'me') goTo(list);

@@ -1,5 +1,4 @@
 /// Buying: the goods, the cart and checkout. A guest logs in at checkout.
-import { requestJson } from '../../shared/api.js';
 import { redraw, html, icon } from '../../shared/render.js';
 import { queueImport } from '../../shared/lazy.js';
 import { commonTexts } from '../../shared/i18n.js';
@@ -9,7 +8,6 @@ import { cachedGet, withData } from '../shared/cache.js';
 import {
   basket,
   chooseFulfilment,
-  fillFromOrder,
   openBasket,
   pieceCount,
   scope,
@@ -105,8 +103,11 @@ function view() {
     : goods(module => module.goodsView(query, categoryId));
 }
 
-/** Fills the cart from the order that `?again=` names. */
-async function loadReorder() {
+/**
+ * Fills the cart from the order that `?again=` names.
+ * @param {Promise<unknown>} addresses settles when the delivery address is known
+ */
+async function loadReorder(addresses) {
   // An order that was being placed when the user left the page comes first.
   const placed = loadStored(pendingOrderKey())
     ? queueImport(() => import('./checkout/quote.js'))
@@ -115,7 +116,7 @@ async function loadReorder() {
     : false;
   if (await placed) return;
   const { again, tour } = Object.fromEntries(new URLSearchParams(location.search));
-  if (again) fillFromOrder(await requestJson('GET', `/v1/orders/${encodeURIComponent(again)}`));
+  if (again) await (await import('./reorder.js')).orderAgain(again, addresses);
   else if (tour) (await import('./tour-cart.js')).fillForTour(tour);
   else return;
   // Removes `?again=`, so that a reload does not fill the cart again.
@@ -140,7 +141,8 @@ openPage(
         CHECKOUT_VIEWS.has(routeParts()[0] ?? '') ? 0 : 1500,
       );
     const asksForFirstAddress = location.hash === '#/new-door' && pieceCount() && !currentAddress();
-    Promise.allSettled([me.id && importAddresses(), loadReorder()]).then(() => {
+    const addresses = importAddresses().catch(() => {});
+    Promise.allSettled([addresses, loadReorder(addresses)]).then(() => {
       // On a new device, another page can start the checkout before the earlier addresses are known.
       if (asksForFirstAddress && currentAddress()) goTo('basket', true);
       isReady = true;

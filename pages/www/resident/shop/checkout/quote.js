@@ -13,6 +13,7 @@ import { basket, emptyBasket, isPrepaid, openBasket, pieceCount, scope, pendingO
 import { currentAddress, savedAddresses } from '../addresses.js';
 import {
   ensurePlan,
+  expirePlan,
   fixedStoreId,
   joined,
   nextGroup,
@@ -123,6 +124,8 @@ async function loadQuote() {
       elsewhere?.serviceable ? elsewhere : await quoteFor({ prepaid: hasMachines() || undefined }),
     );
     if (keyAtStart !== quoteKey) return;
+    if (quote.lines && orderLines().some(line => quotedCost(line, quote)?.amount !== unitCost(line)?.amount))
+      expirePlan();
     quoteState.quote = quote;
     quoteState.failure = null;
   } catch (failure) {

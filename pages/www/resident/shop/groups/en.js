@@ -9,6 +9,7 @@ export default {
   orderFirst: 'Order this first',
   orderedNext: 'Still in your cart, to order next',
   placeFirstOf: count => `Place order 1 of ${count}`,
+  firstOf: count => `1 of ${count}`,
   totalOf: count => `Total of ${count} orders`,
   unavailable: 'Cannot be ordered now',
   someUnavailable: count => `${count} unavailable`,

@@ -2,6 +2,7 @@
 import { requestJson } from '../../../shared/api.js';
 import { nameOf } from '../../../shared/names.js';
 import { redraw, showToast } from '../../../shared/render.js';
+import { refresh } from '../../shared/cache.js';
 import { deliveryPlace } from '../addresses.js';
 import { basket, lineKey, plan, scope, supplyOf } from '../basket.js';
 import { point } from '../catalogue.js';
@@ -39,6 +40,8 @@ function announce(raisedBefore) {
   const { seller } = supplyOf(added);
   const raised = raisedLines().find(line => !raisedBefore.includes(line));
   const count = storeGroups().length;
+  // The lists of goods may still show the old price.
+  if (raised) refresh('/v1/products');
   if (added && seller && count > storeCount) showToast(texts.ownOrder(nameOf(added), nameOf(seller)));
   else if (added && raised) showToast(priceChange(raised)?.text ?? '');
   storeCount = Math.max(1, count);
@@ -96,6 +99,11 @@ export function ensurePlan() {
     setTimeout(load, DEBOUNCE_MS, latest, lines.map(lineKey));
   }
   return !latest.isPending;
+}
+
+/** Renews the plan at once, because a quote has shown that its prices are out of date. */
+export function expirePlan() {
+  latest.at = -Infinity;
 }
 
 /** @returns {Group[]} the one to order next comes first */
@@ -189,3 +197,6 @@ export function planSummary() {
     .filter(Boolean)
     .join(' · ');
 }
+
+/** Such as `1 of 2`, because checkout places one order at a time; empty if the cart makes one order. */
+export const orderPosition = () => (laterGroups().length ? texts.firstOf(laterGroups().length + 1) : '');

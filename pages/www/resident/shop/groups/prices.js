@@ -47,7 +47,9 @@ export function priceChange(line, quote) {
     quote && quoted ? [quote.storeId, storeNameIn(quote)] : [seller?.storeId, seller && nameOf(seller)];
   const isHigher = now.amount > was.amount;
   const isMoved = Boolean(line.storeId) && storeId !== line.storeId;
-  const hasEnded = line.formerPrice && isHigher && !supplyOf(line).formerPrice;
+  // A plan that is older than the quote still has the special price.
+  const isStillReduced = supplyOf(line).formerPrice && now.amount < (unitCost(line, line.formerPrice)?.amount ?? 0);
+  const hasEnded = line.formerPrice && isHigher && !isStillReduced;
   const explain = isMoved ? texts.otherStore : hasEnded ? texts.specialEnded : texts.changedByStore;
   return { was, isHigher, isMoved, text: explain(nameOf(line), formatMoney(was), formatMoney(now), storeName) };
 }

@@ -10,6 +10,7 @@ export default {
   orderFirst: 'Encomendar primeiro',
   orderedNext: 'Fica no carrinho, para encomendar a seguir',
   placeFirstOf: count => `Fazer a encomenda 1 de ${count}`,
+  firstOf: count => `1 de ${count}`,
   totalOf: count => `Total das ${count} encomendas`,
   unavailable: 'Indisponível de momento',
   someUnavailable: count => `${count} em falta`,

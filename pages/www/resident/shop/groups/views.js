@@ -6,20 +6,12 @@ import { html, nothing, repeat } from '../../../shared/render.js';
 import { storePage } from '../../../shared/store-page.js';
 import { unitPrice } from '../../../shared/unit-price.js';
 import { cachedGet } from '../../shared/cache.js';
-import {
-  basket,
-  basketTotal,
-  chooseFulfilment,
-  costOf,
-  lineKey,
-  saveBasket,
-  setQuantity,
-  supplyOf,
-} from '../basket.js';
-import { deliveryFee, timeText } from '../catalogue.js';
+import { chooseFulfilment, costOf, lineKey, saveBasket, setQuantity, supplyOf } from '../basket.js';
+import { sumsOf, totalToPay } from '../cart-total.js';
+import { timeText } from '../catalogue.js';
 import { priceTag, stepper } from '../controls.js';
 import { texts as shopTexts } from '../texts.js';
-import { storeGroups, unavailableLines } from './plan.js';
+import { laterGroups, unavailableLines } from './plan.js';
 import { formerCost, priceChange, quotedCost } from './prices.js';
 import { texts } from './texts.js';
 
@@ -91,26 +83,8 @@ export function savingsNote(lines, quote) {
     0,
   );
   return amount
-    ? html`<small class="reduced">${texts.youSave(formatMoney({ ...quote.goodsTotal, amount }))}</small>`
+    ? html`<small class="saving">${texts.youSave(formatMoney({ ...quote.goodsTotal, amount }))}</small>`
     : nothing;
-}
-
-/**
- * A group's delivery fee, its total with that fee, and what it lacks for a delivery. Each is absent while unknown.
- * @param {Group} group
- */
-function sumsOf({ seller, lines }) {
-  const goods = basketTotal(lines);
-  if (basket.fulfilment === 'pickup') return { total: goods };
-  const terms = seller && deliveryFee(seller);
-  if (!goods || !terms) return {};
-  const fee = goods.amount > (terms.freeAbove?.amount ?? Infinity) ? 0 : terms.fee.amount;
-  const lacking = (terms.minimumOrder?.amount ?? 0) - goods.amount;
-  return {
-    fee: { ...goods, amount: fee },
-    total: { ...goods, amount: goods.amount + fee },
-    lacking: lacking > 0 ? { ...goods, amount: lacking } : undefined,
-  };
 }
 
 /**
@@ -139,15 +113,14 @@ export function groupCard(group, action) {
   </section>`;
 }
 
-/** The sum of all stores' orders with their fees. */
+/** The sum of all orders with their fees. */
 export function groupsTotal() {
-  const totals = storeGroups().map(group => sumsOf(group).total);
-  const amount = totals.reduce((sum, total) => sum + (total?.amount ?? NaN), 0);
-  return totals[0] && !Number.isNaN(amount)
+  const total = totalToPay();
+  return total
     ? html`<dl class="bill">
         <div class="sum">
-          <dt>${texts.totalOf(totals.length)}</dt>
-          <dd>${formatMoney({ ...totals[0], amount })}</dd>
+          <dt>${texts.totalOf(laterGroups().length + 1)}</dt>
+          <dd>${formatMoney(total)}</dd>
         </div>
       </dl>`
     : nothing;

@@ -7,6 +7,7 @@ export default {
   orderFirst: '先下这一单',
   orderedNext: '以下商品留在购物车，稍后下单',
   placeFirstOf: (/** @type {number} */ count) => `提交第 1 单（共 ${count} 单）`,
+  firstOf: (/** @type {number} */ count) => `第 1/${count} 单`,
   totalOf: (/** @type {number} */ count) => `${count} 单合计`,
   unavailable: '暂时无法购买',
   someUnavailable: (/** @type {number} */ count) => `${count} 种无法购买`,

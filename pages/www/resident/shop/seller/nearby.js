@@ -1,55 +1,97 @@
-/// The shop's links to the stores and vending machines near the resident.
-import { html, icon, nothing } from '../../../shared/render.js';
-import { illustration } from '../../../shared/goods.js';
+/// The top of the shop: one row with the stores and vending machines near the resident, and the strip of coupons.
+import { commonTexts, textSize } from '../../../shared/i18n.js';
 import { nameOf } from '../../../shared/names.js';
-import { loadStyles } from '../../../shared/styles.js';
+import { html, nothing, redraw } from '../../../shared/render.js';
 import { storePage } from '../../../shared/store-page.js';
+import { loadStyles } from '../../../shared/styles.js';
+import { couponStrip } from '../../coupons/nearby.js';
 import { cachedGet } from '../../shared/cache.js';
-import { byWalk, walkText } from '../../shared/walks.js';
+import { walkText } from '../../shared/walks.js';
 import { point, sellers, timeText } from '../catalogue.js';
+import { hasLoaded } from '../first-screen.js';
+import { storePicture } from './picture.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Seller} Seller */
 
 await loadStyles(new URL('store.css', import.meta.url));
 
-const MOST = 3;
+const MOST_MACHINES = 3;
 /** The search and Nearby lead to the others. */
 const MOST_STORES = 12;
 
-function storesNearby() {
-  const stores = (sellers() ?? [])
-    .filter(each => !each.unattended)
-    .sort((one, other) => (one.distanceMetres ?? 0) - (other.distanceMetres ?? 0))
-    .slice(0, MOST_STORES);
-  return stores.length
-    ? html`<h2>${texts.storesNearby}</h2>
-        <ul class="storestrip" aria-label=${texts.storesNearby}>
-          ${stores.map(
-            store =>
-              html`<li>
-                <a class="quiet" href=${storePage(store.storeId)}
-                  ><b>${nameOf(store)}</b><small>${timeText(store)}</small></a
-                >
-              </li>`,
-          )}
-        </ul>`
-    : nothing;
+/** Each rating costs a request, so those beyond the screen load once the row is scrolled. */
+let ratedCount = Math.ceil(document.documentElement.clientWidth / 200);
+
+function rateAll() {
+  if (ratedCount === Infinity) return;
+  ratedCount = Infinity;
+  redraw();
 }
 
-export const sellersNearby = () => html`${storesNearby()}${machinesNearby()}`;
+/** @param {Seller[]} all */
+const nearestFirst = all => all.sort((one, other) => (one.distanceMetres ?? 0) - (other.distanceMetres ?? 0));
 
-function machinesNearby() {
+function nearest() {
   const at = point();
   /** @type {Seller[]} */
-  const all = (at && cachedGet(`/v1/sellers?lat=${at.lat}&lng=${at.lng}&fulfilment=pickup`)?.items) ?? [];
-  const machines = all.filter(each => each.unattended && each.openNow);
-  return html`${(byWalk(machines, machine => machine.point, at) ?? []).slice(0, MOST).map(
-    machine =>
-      html`<a class="card row machine" href="?machine=${machine.storeId}"
-        >${illustration('locker', 'sky')}<span class="grow"
-          ><b>${nameOf(machine)}</b><small>${texts.selfService} · ${walkText(machine.point, at)}</small></span
-        >${icon('go', 'faint')}</a
-      >`,
-  )}`;
+  const forPickup = (at && cachedGet(`/v1/sellers?lat=${at.lat}&lng=${at.lng}&fulfilment=pickup`)?.items) ?? [];
+  return nearestFirst([
+    ...nearestFirst((sellers() ?? []).filter(each => !each.unattended)).slice(0, MOST_STORES),
+    ...nearestFirst(forPickup.filter(each => each.unattended && each.openNow)).slice(0, MOST_MACHINES),
+  ]);
+}
+
+/**
+ * @param {Seller} store
+ * @param {boolean} isRated
+ */
+function storeFacts(store, isRated) {
+  const { count, averageStars } = (isRated && cachedGet(`/v1/ratings?storeId=${store.storeId}&limit=5`)) || {};
+  const time = store.promiseSeconds
+    ? `${Math.ceil(store.promiseSeconds / 60)} ${commonTexts.minutes}`
+    : timeText(store);
+  return count
+    ? html`<span class="star">★</span>
+        ${averageStars.toLocaleString(commonTexts.language, { minimumFractionDigits: 1, maximumFractionDigits: 1 })} ·
+        ${time}`
+    : time;
+}
+
+/**
+ * @param {Seller} seller
+ * @param {number} at
+ */
+const card = (seller, at) =>
+  html`<li>
+    <a
+      class="quiet ${seller.unattended ? 'machine' : ''}"
+      href=${seller.unattended ? `?machine=${seller.storeId}` : storePage(seller.storeId)}
+      >${storePicture(seller)}<span
+        ><b>${nameOf(seller)}</b
+        ><small
+          >${
+            seller.unattended
+              ? [walkText(seller.point, point()), texts.selfService].filter(Boolean).join(' · ')
+              : storeFacts(seller, at < ratedCount)
+          }</small
+        ></span
+      ></a
+    >
+  </li>`;
+
+const coupons = () => (textSize() ? nothing : couponStrip());
+
+/** The row and the strip share their place, so both appear together. */
+export function sellersNearby() {
+  if (!hasLoaded(() => [nearest(), coupons()])) return html`<p class="ghost"></p>`;
+  const all = nearest();
+  return html`${
+    all.length
+      ? html`<h2 class="sr">${texts.storesNearby}</h2>
+          <ul class="storestrip" aria-label=${texts.storesNearby} @scroll=${rateAll}>
+            ${all.map(card)}
+          </ul>`
+      : nothing
+  }${coupons()}`;
 }

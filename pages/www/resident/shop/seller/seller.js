@@ -63,7 +63,7 @@ const review = ({ stars, comment, ratedOn, reply }) =>
   </li>`;
 
 /** @param {string} storeId */
-const ratingsPath = storeId => `/v1/ratings?storeId=${storeId}&limit=5`;
+export const ratingsPath = storeId => `/v1/ratings?storeId=${storeId}&limit=5`;
 
 /** @param {{averageStars: number, count: number}} page */
 const ratingText = ({ averageStars, count }) =>

@@ -1,6 +1,5 @@
 /// A store's own page: the shop, limited to that store, under a header. It needs no login and no address.
 import { ApiError } from '../../../shared/api.js';
-import { illustration } from '../../../shared/goods.js';
 import { addressOf, nameOf } from '../../../shared/names.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { linkPanel, shortLink } from '../../../shared/short-link/link.js';
@@ -13,7 +12,8 @@ import { goodsView } from '../goods.js';
 import '../sheet-styles.js';
 import { openSheet, sheetOf, sheetWithClose } from '../sheets.js';
 import { texts as shopTexts } from '../texts.js';
-import { hoursToday, ratingSummary, sellerCard } from './seller.js';
+import { storePicture } from './picture.js';
+import { hoursToday, ratingSummary, ratingsPath, sellerCard } from './seller.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').Seller} Seller */
@@ -64,14 +64,14 @@ const isShut = ({ retired, openNow, point, storeId }) =>
 const headerCard = (seller, isTooFar) =>
   html`<section class="stack storefront" aria-label=${nameOf(seller)}>
     <div class="row">
-      ${illustration('shopfront', 'pine')}
+      ${storePicture(seller)}
       <div class="grow">
         <h2>${nameOf(seller)}</h2>
         <small>${hoursToday(seller)} · ${addressOf(seller)}</small>
       </div>
     </div>
     <div class="title">
-      <small>${ratingSummary(seller.storeId) || texts.noRatings}</small>
+      <small>${ratingSummary(seller.storeId) || (cachedGet(ratingsPath(seller.storeId)) && texts.noRatings)}</small>
       <button class="plain" aria-haspopup="dialog" @click=${() => openSheet('store')}>
         ${texts.sellerAndLicences}
       </button>

@@ -65,7 +65,9 @@ class CouponPageTest extends PageTest {
             return json(coupon("available", "s1"));
         });
         Page phone = open("/resident/shop/");
-        assertThat(phone.locator(".wares")).containsText(TITLE + " · At Daybreak");
+        phone.getByText("Conditions").click();
+        assertThat(phone.locator("dialog")).containsText(TITLE + " · At Daybreak");
+        press(phone, "Close");
         check(phone, "coupon-shop");
         press(phone, TAKE);
         assertThat(phone.locator(".wares")).containsText("Taken");
@@ -108,7 +110,10 @@ class CouponPageTest extends PageTest {
                                 ? "{'items': [%s]}".formatted(campaign("store", "s1"))
                                 : "{'items': [%s], 'nextCursor': 'more'}".formatted(campaign("store", "s7"))));
 
-        assertThat(open("/resident/shop/").locator(".wares")).containsText("At Daybreak");
+        Page phone = open("/resident/shop/");
+        phone.getByText("Conditions").click();
+
+        assertThat(phone.locator("dialog")).containsText("At Daybreak");
     }
 
     @Test

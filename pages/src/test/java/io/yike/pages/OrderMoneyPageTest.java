@@ -145,7 +145,7 @@ class OrderMoneyPageTest extends PageTest {
         press(phone, "加入购物车：猪五花");
         assertThat(phone.locator(".goods output")).hasText("500 g");
         press(phone, "增加重量：猪五花");
-        assertThat(phone.locator(".cart")).containsText("¥22.35");
+        assertThat(phone.locator(".cart")).containsText("¥26.35");
         checkAppearance(phone, "shop-by-weight");
         press(phone, "去结算");
 

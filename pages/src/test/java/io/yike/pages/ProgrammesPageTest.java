@@ -260,9 +260,9 @@ class ProgrammesPageTest extends PageTest {
         Page phone = browsers.open(platform.uri() + "/resident/shop/", 390, "zh-CN", DOOR);
         press(phone, "加入购物车：午餐");
         press(phone, "加入购物车：生抽");
-        // 12.00 less the subsidy of 7.00, and 8.90.
-        assertThat(phone.locator(".cart .cost")).hasText("¥13.90");
-        press(phone, "去结算");
+        // 12.00 less the subsidy of 7.00, 8.90, and a fee of 4.00 for each order.
+        assertThat(phone.locator(".cart .cost")).hasText("¥21.90");
+        press(phone, "去结算 第 1/2 单");
         return phone;
     }
 

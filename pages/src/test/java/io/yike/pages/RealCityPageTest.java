@@ -103,7 +103,7 @@ class RealCityPageTest extends PageTest {
         assertThat(phone.locator(".others a")).hasText(new String[] {"Lockers"});
         assertThat(phone.getByLabel("Search rooms and tools")).isVisible();
         phone.navigate(platform.uri() + "/resident/");
-        assertThat(phone.locator(".services b")).hasText(new String[] {"Borrow", "Shop", "Services"});
+        assertThat(phone.locator(".services b")).hasText(new String[] {"Shop", "Borrow", "Services"});
         checkAppearance(phone, "no-recycling");
     }
 

@@ -189,7 +189,7 @@ class ResidentChangesPageTest extends PageTest {
         assertThat(phone.locator(".notice p")).containsText("needed for something else. Reason: Choir.");
 
         // The notice disappears with its event, so its link is read first.
-        String details = phone.getByText("Details").getAttribute("href");
+        String details = phone.locator(".notice a").getAttribute("href");
         events.clear();
         phone.navigate(platform.uri() + details);
 

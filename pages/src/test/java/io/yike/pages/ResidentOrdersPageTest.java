@@ -7,6 +7,8 @@ import static io.yike.pages.FakeFacility.yuan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.time.Instant;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,28 @@ class ResidentOrdersPageTest extends PageTest {
         press(phone, "Show more");
         assertThat(names).containsText(new String[] {"Tea", "Electric drill", "Rice"});
         assertThat(Browsers.obstacles(phone)).isEmpty();
+    }
+
+    @Test
+    void onlyWhatNeedsActionIsRedAndTheRunningOrderFollowsIt() {
+        api.lists(
+                "/v1/pickups",
+                "{'pickupId': 'p', 'state': 'held', 'heldUntil': '%s', 'lines': [{'name': 'Sofa'}], 'window': {%s}}"
+                        .formatted(Instant.now().plusSeconds(600), span(33, 36)));
+        api.lists(
+                "/v1/orders",
+                "{'state': 'accepted', 'fulfilment': 'delivery', 'promiseAt': '%s', 'lines': [{'name': 'Tea'}]}"
+                        .formatted(Instant.now().plusSeconds(600)));
+
+        for (String path : new String[] {"", "order/"}) {
+            Page phone = open(path);
+
+            assertThat(phone.locator(".order-row b"))
+                    .containsText(new String[] {"Recycling pickup: Sofa", "Packing your order"});
+            assertThat(phone.locator(".urgent")).hasText(Pattern.compile("Not booked yet · \\d+ min left\\s*Confirm"));
+            assertThat(phone.locator(".minutes")).containsText("min");
+            assertThat(Browsers.obstacles(phone)).isEmpty();
+        }
     }
 
     @Test

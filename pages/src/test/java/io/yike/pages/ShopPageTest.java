@@ -8,13 +8,16 @@ import static io.yike.pages.FakeShop.yuan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -205,7 +208,7 @@ class ShopPageTest extends PageTest {
 
         Page phone = open("/resident/shop/?again=o0", DOOR);
 
-        assertThat(phone.locator(".cart")).containsText("12");
+        assertThat(phone.locator(".cart .cost")).hasText("¥16.00");
         assertThat(phone.evaluate(
                         "() => Object.values(localStorage).find(stored => stored.includes('isAgeConfirmed'))"))
                 .asString()
@@ -215,7 +218,7 @@ class ShopPageTest extends PageTest {
     @Test
     void groupsSizesAndShowsTheSeller() {
         Page phone = open("/resident/shop/", DOOR);
-        assertThat(phone.locator(".ware")).containsText(new String[] {"250 ml / 1 L", "¥6.00", "已售罄"});
+        assertThat(phone.locator(".ware")).containsText(new String[] {"2 种规格 · ¥14.00/升", "¥6.00", "已售罄"});
         assertThat(phone.locator(".ware.out .add")).hasCount(0);
         assertThat(phone.locator(".ware use[href$='#carton']")).hasCount(3);
 
@@ -235,7 +238,7 @@ class ShopPageTest extends PageTest {
         phone.locator("dialog .big").dblclick();
 
         assertThat(phone.locator("dialog")).hasCount(0);
-        assertThat(phone.locator(".cart")).containsText("¥12.90购物车 1 件 · 另需配送费 ¥4.00");
+        assertThat(phone.locator(".cart")).containsText("¥16.90 含配送费 ¥4.00购物车 1 件");
     }
 
     @Test
@@ -452,10 +455,53 @@ class ShopPageTest extends PageTest {
 
         assertThat(phone.locator(".mine li b")).hasText(new String[] {"电钻", "共享厨房"});
         assertThat(phone.locator(".mine li").last()).containsText("还有 1 项");
-        assertThat(phone.locator(".mine .chip")).hasText("已逾期");
+        assertThat(phone.locator(".mine .urgent :is(small, .button)")).hasText(new String[] {"已逾期", "去归还"});
         assertThat(phone.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("查看全部 附近")))
                 .hasAttribute("href", "/resident/nearby/");
         assertThat(Browsers.obstacles(phone)).isEmpty();
+    }
+
+    @Test
+    void theGoodsWaitForNoOtherRequestAndStayInPlace() {
+        api.stub("GET /v1/booking-services", "{'rooms': true}");
+        api.stub("GET /v1/resources/kitchen", "{'kind': 'room', 'name': '共享厨房'}");
+        api.lists("/v1/bookings", booking("kitchen", "confirmed", 30));
+        api.lists("/v1/campaigns", FakeCoupons.campaign("store", "s1"));
+        for (String path : List.of("/resident/", "/resident/shop/")) {
+            Page phone = open("/icon.svg", DOOR);
+            List<Route> held = new ArrayList<>();
+            var isHolding = new AtomicBoolean(true);
+            phone.route("**/v1/**", route -> {
+                if (isHolding.get() && !route.request().url().contains("sort=popular")) {
+                    held.add(route);
+                } else {
+                    route.resume();
+                }
+            });
+            phone.navigate(platform.uri() + path);
+            var beer = phone.locator(".opener:text('啤酒')");
+            assertThat(beer).isInViewport();
+            double top = beer.boundingBox().y;
+            assertThat(phone.locator("main")).not().containsText("暂无");
+
+            isHolding.set(false);
+            held.forEach(Route::resume);
+
+            assertThat(phone.locator(".coupon-strip")).isVisible();
+            assertThat(phone.locator(".mine, .storestrip")).containsText(Pattern.compile("共享厨房|晨篱便利"));
+            assertThat(beer.boundingBox().y).as(path).isEqualTo(top);
+        }
+    }
+
+    @Test
+    void choosingAnAddressEndsAPickup() {
+        Page phone = open("/resident/shop/", DOOR, "kept basket 1={\"lines\":[],\"fulfilment\":\"pickup\"}");
+        assertThat(phone.locator(".promise")).containsText("到店自提");
+
+        phone.locator(".promise").click();
+        phone.locator("button.door").click();
+
+        assertThat(phone.locator(".promise")).containsText("约 15 分钟送达");
     }
 
     private Page open(String path, String... settings) {

@@ -55,7 +55,7 @@ class SitePageTest extends PageTest {
         get("/v1/legal-documents", Map.of("version", 2, "publishedAt", "2026-11-23T15:00:00Z", "texts", List.of(text)));
         Page page = browsers.open(platform.uri() + "/", 390, "en");
 
-        assertThat(page.locator("aside.bar")).hasText("<b>HarborHola");
+        assertThat(page.locator(".welcome")).hasText("<b>Harbor Hola");
         assertThat(page).hasTitle("<b>Harbor");
         assertThat(page.locator(".services b")).hasText(new String[] {"Shop", "Recycle", "Services"});
         assertThat(page.getByText("沪公网安备2号")).hasAttribute("href", "https://beian.mps.gov.cn/");

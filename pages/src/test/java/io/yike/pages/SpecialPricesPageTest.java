@@ -123,7 +123,8 @@ class SpecialPricesPageTest extends PageTest {
                 390,
                 "en",
                 "guest home={\"address\":\"Lake Road 3\",\"point\":{\"lat\":31.23,\"lng\":121.47}}");
-        assertThat(phone.locator(".former")).hasCount(2);
+        assertThat(phone.locator(".shelf:has(h2:text('Specials')) .discount")).hasText(new String[] {"−17%", "−33%"});
+        assertThat(phone.locator(".shelf:first-of-type .former")).hasCount(2);
         screenshot(phone, "special-home", true);
 
         phone.waitForRequest(

@@ -61,6 +61,8 @@ class StoreShopPageTest extends PageTest {
         press(phone, "Add to cart: Noodles");
         press(phone, "Add to cart: Gourd");
         assertThat(phone.locator(".toast")).hasText("Gourd comes from Fang Greens, as a separate order.");
+        assertThat(phone.locator(".cart .cost")).hasText("¥24.00");
+        assertThat(phone.locator(".cart .go")).hasText("Check out 1 of 2");
         screenshot(phone, "two-stores-added");
         phone.locator(".cart .contents").click();
         assertThat(phone.locator(".cart-group h3")).hasText(new String[] {
@@ -146,17 +148,23 @@ class StoreShopPageTest extends PageTest {
         shop.sells(product("Gourd", "", gourd().replace("'price'", former)));
         plans("", group(GREENS, line(0, 1300).replace("'price'", former)));
         Page phone = open("#/kind/_specials", DOOR);
-        assertThat(phone.locator(".ware")).containsText("Fang Greens");
+        assertThat(phone.locator(".wares h2")).hasText("Specials at Fang Greens");
         press(phone, "Add to cart: Gourd");
         press(phone, "Check out");
         assertThat(phone.locator("main")).containsText("Special prices save you ¥3.00");
 
-        plans("", group(GREENS, line(0, 1600)));
-        api.stub("POST /v1/quotes", quote("s2", "gourd", 1600));
+        // The special ends between the plan and the next quote.
+        platform.stubs.put("POST /v1/quotes", _ -> {
+            plans("", group(GREENS, line(0, 1600)));
+            return json(quote("s2", "gourd", 1600));
+        });
         phone.reload();
 
         assertThat(phone.locator(".price-change"))
                 .hasText("Gourd now costs ¥16.00 instead of ¥13.00: the special price has ended.");
+        phone.getByLabel("Back").click();
+        assertThat(phone.locator(".cart .cost")).hasText("¥20.00");
+        press(phone, "Check out");
         press(phone, "Place order ¥20.00");
         assertOrdered("s2", "gourd");
     }
@@ -233,7 +241,7 @@ class StoreShopPageTest extends PageTest {
     }
 
     @Test
-    void callsOnlyBoughtGoodsPopularAndOffersAnotherStoresSpecial() {
+    void callsOnlyBoughtGoodsPopularAndShowsAnotherStoresSpecialPrice() {
         String special = "'specialElsewhere': {'storeId': 's2', 'sku': 'n2', 'price': %s, 'formerPrice': %s}, 'unit'"
                 .formatted(yuan(250), yuan(320));
         shop.sells(
@@ -250,10 +258,37 @@ class StoreShopPageTest extends PageTest {
         assertThat(phone.locator("dialog .sizes .pick")).containsText(new String[] {"Daybreak", "Fang Greens"});
         screenshot(phone, "shop-choose-store");
         phone.keyboard().press("Escape");
+        assertThat(phone.locator(".ware .cost").first()).hasText("¥2.50 was ¥3.20");
         press(phone, "Noodles");
-        phone.locator("dialog .stepper .add").click();
+        assertThat(phone.locator(".other-offer")).containsText("Regular price at another storeDaybreak¥3.00");
         screenshot(phone, "shop-special-elsewhere");
+        phone.locator("dialog .big").click();
 
+        var line = api.received("POST /v1/cart-plans").at("/lines/0");
+        assertThat(line.path("sku").asString() + " " + line.path("storeId").asString() + " " + line.path("pinned"))
+                .isEqualTo("n2 s2 true");
+    }
+
+    @Test
+    void anEarlierPurchaseHasTheSpecialPriceEverywhere() {
+        String special = """
+                'specialElsewhere': {'storeId': 's2', 'sku': 'n2', 'price': %s, 'formerPrice': %s},
+                'sameAs': ['s1:noodles'], 'unit'""".formatted(yuan(250), yuan(320));
+        shop.sells(product("Noodles", "", size("noodles", "Noodles", "", 300).replace("'unit'", special)));
+        String order = """
+                {'orderId': 'o0', 'state': 'completed', 'fulfilment': 'delivery', 'storeId': 's1',
+                 'lines': [{'sku': 'noodles', 'name': 'Noodles', 'quantity': 2, 'unitPrice': %s}]}""".formatted(yuan(300));
+        api.lists("/v1/orders", order);
+        api.stub("GET /v1/orders/o0", order);
+        plans("", group(GREENS, line(0, 250)));
+        Page phone = open("../search/?q=noodles", DOOR);
+        assertThat(phone.locator("main .cost")).containsText("¥2.50");
+        phone.navigate(platform.uri() + "/resident/");
+        assertThat(phone.locator(".tiles .cost")).containsText(new String[] {"¥2.50", "¥2.50"});
+
+        phone.getByText("Reorder all").click();
+
+        assertThat(phone.locator(".lines .cost")).containsText("¥5.00");
         var line = api.received("POST /v1/cart-plans").at("/lines/0");
         assertThat(line.path("sku").asString() + " " + line.path("storeId").asString() + " " + line.path("pinned"))
                 .isEqualTo("n2 s2 true");

@@ -118,7 +118,7 @@ record TwoShops(FirstDay day, CodeSender sms, Path outputs) {
                 .sees("Stores nearby");
         buyer.page().evaluate("localStorage.taps = 0");
         buyer.press("Add to cart: " + CITY.item()).press("Add to cart: 冬枣");
-        shoot(buyer.sees("冬枣 comes from " + GREENS).sees("¥11.10"), "both").press("Check out");
+        shoot(buyer.sees("冬枣 comes from " + GREENS).sees("¥11.10"), "both").press("Check out 1 of 2");
         buyer.press("Place order 1 of 2 ¥1.20").follow("Order the other items").press("Place order ¥9.90");
         assertThat(tapsUntilOrdered(buyer)).isEqualTo(6);
     }

@@ -135,13 +135,17 @@ class ShoppingJourneyIT {
 
     /// Finds the tea from the home page, and adds its smallest size to the cart.
     static void addTea(Page phone) {
-        link(phone, "Groceries").click();
+        shopTile(phone).click();
         phone.getByRole(AriaRole.SEARCHBOX).fill("jasmine tea");
         assertThat(phone.locator(".wares h2").last()).hasText("Results");
         OneOrderIT.press(phone, "Jasmine tea");
         assertThat(phone.locator(".seller")).containsText("Sold by");
         phone.locator("dialog button.big").click();
         assertThat(phone.locator("dialog")).hasCount(0);
+    }
+
+    static Locator shopTile(Page phone) {
+        return phone.locator(".services a", new Page.LocatorOptions().setHasText("Shop"));
     }
 
     static void checkOut(Page phone) {

@@ -2,7 +2,6 @@ package io.yike.platform.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.yike.platform.pages.ShoppingJourneyIT.button;
-import static io.yike.platform.pages.ShoppingJourneyIT.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -53,7 +52,7 @@ class WalletJourneyIT {
     void signsUpWithTheCodeFromTheInbox(RunningDemo demo) throws IOException {
         Page phone = demo.signUpResident();
 
-        assertThat(link(phone, "Groceries")).isVisible();
+        assertThat(ShoppingJourneyIT.shopTile(phone)).isVisible();
         assertThat(demo.browserErrors()).isEmpty();
     }
 }

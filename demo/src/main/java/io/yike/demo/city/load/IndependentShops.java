@@ -39,7 +39,7 @@ public record IndependentShops(Workloads city, Registry registry) {
     /// also have a barcode.
     private static final String GREENS = """
             农场豆浆,Farm soy milk,1 L,饮料,carton/leaf,880,6991000000012
-            桂花蜜,Osmanthus honey,250 g,调味品,bottle/gold,2600,6991000000029
+            桂花蜜,Osmanthus honey,250 g,调味品,jar/gold,2600,6991000000029
             丝瓜,Sponge gourd,500 g,蔬菜,cucumber/leaf,680
             苦瓜,Bitter melon,400 g,蔬菜,cucumber/pine,590
             荠菜,Shepherd's purse,250 g,蔬菜,greens/pine,750
@@ -52,16 +52,16 @@ public record IndependentShops(Workloads city, Registry registry) {
             """;
 
     private static final String BREADS = """
-            桂花蜂蜜,Honey with osmanthus,250克,调味品,bottle/gold,2600,6991000000029
+            桂花蜂蜜,Honey with osmanthus,250克,调味品,jar/gold,2600,6991000000029
             原味鲜豆浆,Fresh soy drink,1000 ml,饮料,carton/leaf,880,6991000000012
-            法棍,Baguette,250 g,烘焙,bread/gold,1200
-            可颂,Croissant,60 g,烘焙,bread/orange,800
-            核桃欧包,Walnut loaf,300 g,烘焙,bread/cocoa,1800
-            菠萝包,Pineapple bun,80 g,烘焙,bun/gold,650
-            肉松小贝,Pork floss puffs,4 个,烘焙,bun/orange,1500
-            葡式蛋挞,Custard tarts,4 个,烘焙,cake/orange,1600
-            蝴蝶酥,Palmiers,150 g,零食,bag/gold,1380
-            桃酥,Walnut shortbread,250 g,零食,box/cocoa,1280
+            法棍,Baguette,250 g,烘焙,baguette/gold,1200
+            可颂,Croissant,60 g,烘焙,croissant/orange,800
+            核桃欧包,Walnut loaf,300 g,烘焙,loaf/cocoa,1800
+            菠萝包,Pineapple bun,80 g,烘焙,roll/leaf,650
+            肉松小贝,Pork floss puffs,4 个,烘焙,puff/rose,1500
+            葡式蛋挞,Custard tarts,4 个,烘焙,tart/sky,1600
+            蝴蝶酥,Palmiers,150 g,零食,palmier/plum,1380
+            桃酥,Walnut shortbread,250 g,零食,biscuit/cocoa,1280
             """;
 
     /// An open store, with the client of its till.

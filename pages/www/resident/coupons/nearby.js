@@ -1,0 +1,27 @@
+/// The campaigns of the stores that serve the resident's place. Their strip's code loads only if there are any.
+import { lazyView } from '../../shared/lazy.js';
+import { nothing } from '../../shared/render.js';
+import { cachedGet } from '../shared/cache.js';
+import { scope } from '../shop/basket.js';
+import { sellers } from '../shop/catalogue.js';
+
+const strip = lazyView(
+  () => import('./strip.js'),
+  () => /** @type {import('../../shared/render.js').Template} */ (nothing),
+);
+
+/**
+ * Returns the campaigns of the stores that serve the place. One page has all of a small city's, and loads in parallel
+ * with the stores.
+ * @returns {import('../../types.js').Campaign[]}
+ */
+export function campaigns() {
+  const ids = scope.storeId ? [scope.storeId] : (sellers()?.map(({ storeId }) => storeId) ?? []);
+  const all = cachedGet('/v1/campaigns');
+  const page = all?.nextCursor && ids.length ? cachedGet(`/v1/campaigns?storeId=${ids.join('&storeId=')}`) : all;
+  /** @type {import('../../types.js').Campaign[]} */
+  const items = page?.items ?? [];
+  return items.filter(({ storeIds }) => ids.some(id => storeIds.includes(id)));
+}
+
+export const couponStrip = () => (campaigns().length ? strip(module => module.offerStrip(campaigns())) : nothing);

@@ -1,0 +1,34 @@
+/// The cart bar's content: the total, what it includes, and the checkout button.
+import { formatMoney } from '../../shared/i18n.js';
+import { html, icon, nothing } from '../../shared/render.js';
+import { loadStyles } from '../../shared/styles.js';
+import { pieceCount } from './basket.js';
+import { belowMinimumBy, feeNote, totalToPay } from './cart-total.js';
+import { priceTag } from './controls.js';
+import { orderPosition, planSummary } from './groups/plan.js';
+import { openSheet } from './sheets.js';
+import { checkOut } from './steps.js';
+import { texts } from './texts.js';
+
+await loadStyles(new URL('cart-summary.css', import.meta.url));
+
+export function cartSummary() {
+  const warning = planSummary();
+  const [total, lacking, fee] = [totalToPay(), belowMinimumBy(), feeNote()];
+  const contents =
+    lacking && !warning
+      ? texts.addForDelivery(formatMoney(lacking))
+      : [texts.cartOf(pieceCount()), warning].filter(Boolean).join(' · ');
+  return html`<footer class="cart">
+    <button class="contents" aria-haspopup="dialog" @click=${() => openSheet('cart')}>
+      ${icon('bag')}<span
+        >${total ? priceTag(total) : nothing}${fee ? html`<small class="fee"> ${fee}</small>` : nothing}<small
+          class="line"
+          >${contents}</small
+        ></span
+      ></button
+    ><button class="go" @click=${checkOut}>
+      ${texts.checkOut}${orderPosition() ? html` <small>${orderPosition()}</small>` : nothing}
+    </button>
+  </footer>`;
+}
