@@ -4611,6 +4611,11 @@ components:
       required: [reason]
       properties:
         reason: {type: string, enum: [item_sold_out, store_closed, store_too_busy, other], description: Why the store cannot serve the order.}
+        lines:
+          type: array
+          maxItems: 200
+          description: 'With the reason `item_sold_out`, the numbers of the sold-out lines. The store''s items of these lines go off sale until the next count or receipt. Other numbers are ignored. Default: all lines.'
+          items: {type: integer, format: int32, minimum: 1, maximum: 1000}
     CancelRequest:
       type: object
       additionalProperties: false
@@ -4619,6 +4624,11 @@ components:
         reason: {$ref: '#/components/schemas/CancelReason'}
         fault: {$ref: '#/components/schemas/Fault', description: Operators only. The responsible party.}
         feeAtMost: {$ref: '#/components/schemas/Price', description: 'The maximum cancellation fee that the caller agreed to pay, in minor units. Default: no limit.'}
+        lines:
+          type: array
+          maxItems: 200
+          description: 'With the reason `item_sold_out`, the numbers of the sold-out lines. The store''s items of these lines go off sale until the next count or receipt. Other numbers are ignored. Default: all lines.'
+          items: {type: integer, format: int32, minimum: 1, maximum: 1000}
     CancellationTerms:
       type: object
       required: [orderId, state, allowed, reason, fault, fee, refund]

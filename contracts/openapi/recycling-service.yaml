@@ -1500,7 +1500,7 @@ paths:
       summary: Request a pickup and hold its slot
       description: >-
         For the resident, or an agent with the resident's mandate in identity-service. The slot and the price are held
-        for ten minutes. `confirmPickup` books the pickup.
+        for ten minutes. `confirmPickup` books the pickup, unless `confirm` has booked it in this request.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1511,7 +1511,7 @@ paths:
             example: {place: {lat: 31.2304, lng: 121.4737, datum: wgs84}, address: 'Lane 88, house 5, room 301', standing: {floor: 3, lift: true, where: inside, assisted: false}, items: [{code: fridge, condition: working, quantity: 1, photos: [photos/01937f3c.jpg]}], slotId: 01937f3c-0000-7000-8000-00000000bb01}
       responses:
         '201':
-          description: The held pickup.
+          description: The pickup. It is `held`, or `booked` if `confirm` succeeded.
           headers:
             Location: {description: URL of the created resource., schema: {type: string}}
           content:
@@ -4444,6 +4444,18 @@ components:
         contact: {type: string, minLength: 1, maxLength: 80, pattern: '^.*\S.*$', description: Contact person for the crew. Erased together with the address.}
         phone: {type: string, maxLength: 16, pattern: '^\+[1-9][0-9]{6,14}$', description: 'Phone number that the crew can call, in E.164 format. Erased together with the address. Default: none.'}
         photoIds: {type: array, maxItems: 10, description: IDs of photos stored in dispatch-service., items: {type: string, format: uuid}}
+        confirm: {$ref: '#/components/schemas/AgreedPickupTerms'}
+    AgreedPickupTerms:
+      type: object
+      description: >-
+        Books the pickup in the same request. It stays `held` if its terms are worse than these, or if `confirmPickup`
+        would refuse it. Default: the pickup is only held.
+      additionalProperties: false
+      required: [payment, maxPrice, minCredit]
+      properties:
+        payment: {type: string, enum: [credit, at_door], description: Payment method. Only the resident can pay with credit.}
+        maxPrice: {$ref: '#/components/schemas/Money', description: The highest price that the resident agreed to.}
+        minCredit: {$ref: '#/components/schemas/Money', description: The lowest credit that the resident agreed to.}
     PickupState:
       type: string
       description: >-
@@ -4783,8 +4795,8 @@ components:
         itemPhotoIds: {type: array, description: IDs of the resident's photos of the items., items: {type: string, format: uuid}}
         finishedAt: {type: string, format: date-time, description: 'Time of the report. Absent until the stop is finished.'}
         correctableUntil: {type: string, format: date-time, description: 'Until this time, the crew can correct its report.'}
-        minLikelyGrams: {type: integer, format: int64, description: 'For an open stop at a point: a lower weight for emptied bins is probably a typing error. It is still accepted.'}
-        maxLikelyGrams: {type: integer, format: int64, description: 'For an open stop at a point: a higher weight is probably a typing error. It is still accepted.'}
+        minLikelyGrams: {type: integer, format: int64, description: 'For a stop at a point: a lower weight for emptied bins is probably a typing error. It is still accepted.'}
+        maxLikelyGrams: {type: integer, format: int64, description: 'For a stop at a point: a higher weight is probably a typing error. It is still accepted.'}
         arriveFrom: {type: string, format: date-time, description: 'The earliest time at which the crew may arrive at a booked pickup.'}
         obsolete: {type: boolean, description: 'The pickup was cancelled, or moved to a later time, after the crew arrived. The outcome `no_access` then needs no reason or photo: it removes the stop, and returns `pickup_not_booked`. Default: false.'}
     StopReceipt:

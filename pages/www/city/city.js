@@ -5,10 +5,11 @@ import { html, loadingPage, offlineNote, showPage } from '../shared/render.js';
 import { startApp } from '../shared/start-app.js';
 import { startPolling } from '../shared/polling.js';
 import { lazyView } from '../shared/lazy.js';
-import { connection } from '../shared/connection.js';
+import { connection, hasRecentAnswer } from '../shared/connection.js';
 import { commonTexts } from '../shared/i18n.js';
 import { frame } from './frame/frame.js';
 import { isRecord, pageKey, redirectFor, renderPage } from './frame/pages.js';
+import { texts } from './frame/texts.js';
 
 /** @type {(view: (module: typeof import('./setup/setup.js')) => boolean | undefined) => boolean | undefined} */
 const setup = lazyView(
@@ -37,7 +38,7 @@ function page() {
   return frame(
     key,
     !isRecord(state) && !isChoosingFirstView,
-    html`${offlineNote(connection, commonTexts.lineLost)}
+    html`${offlineNote(connection, hasRecentAnswer() ? texts.partlyDown : commonTexts.lineLost)}
     ${isChoosingFirstView ? loadingPage() : renderPage(key, state.id)} ${dialogView()}`,
   );
 }

@@ -69,6 +69,7 @@ export const declareLost = (incident, reload) =>
   });
 
 /**
+ * Cancels an order that has no courier. That is never the buyer's fault.
  * @param {string} orderId
  * @param {Reload} reload
  */
@@ -78,12 +79,9 @@ export const cancelOrder = (orderId, reload) =>
     button: texts.cancelOrder,
     isDestructive: true,
     successText: texts.isCancelled,
-    text: () => {
-      const terms = cachedResource(`/v1/orders/${orderId}/cancellation-terms?reason=too_slow`);
-      return html`<p>${terms ? texts.comesBackToBuyer(formatMoney(terms.refund)) : texts.reading}</p>`;
-    },
+    text: () => html`<p>${texts.cancelIsFree}</p>`,
     run: () =>
-      requestWithRetry('POST', `/v1/orders/${orderId}/cancel`, { reason: 'too_slow', fault: 'platform' }).then(reload),
+      requestWithRetry('POST', `/v1/orders/${orderId}/cancel`, { reason: 'too_slow', fault: 'carrier' }).then(reload),
   });
 
 /** @param {import('../types.js').RefundClaim} claim */

@@ -69,11 +69,12 @@ export default {
   keepGoing: 'Continue delivery',
   goesOn: 'Delivery continues',
   bringBack: 'Return to store',
-  bringBackMeans: 'The courier returns the order to the store, and the buyer is refunded.',
+  bringBackMeans:
+    'The courier returns the order to the store. If the buyer or their platform is at fault, they pay the delivery fee and for goods that cannot be sold again. Otherwise they pay nothing.',
   comesBack: 'Returning to the store',
   declareLost: 'Mark as lost',
   declareLostMeans:
-    'The order is written off as the courier’s fault, and the buyer is refunded. This cannot be undone.',
+    'The order is written off as the courier’s fault. The buyer pays nothing, and the carrier pays the store for the goods. This cannot be undone.',
   isLost: 'Marked as lost',
   whoseFault: 'Responsible party',
   faults: {
@@ -88,7 +89,7 @@ export default {
   readySince: time => `Ready since ${time}`,
   couriersNearby: 'Couriers nearby',
   cancelOrder: 'Cancel order',
-  comesBackToBuyer: sum => `The buyer is refunded ${sum}.`,
+  cancelIsFree: 'The buyer pays nothing, and gets back anything that they paid.',
   isCancelled: 'Order cancelled',
   alarms: {
     fire: 'Fire alarm in a bin',

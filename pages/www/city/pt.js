@@ -71,10 +71,12 @@ export default {
   keepGoing: 'Continuar',
   goesOn: 'A entrega continua',
   bringBack: 'Devolver à loja',
-  bringBackMeans: 'O estafeta devolve o saco à loja e o cliente é reembolsado.',
+  bringBackMeans:
+    'O estafeta devolve o saco à loja. Se a culpa for do cliente ou da sua plataforma, paga a taxa de entrega e os artigos que não possam ser vendidos de novo. Caso contrário, não paga nada.',
   comesBack: 'Volta à loja',
   declareLost: 'Dar como perdida',
-  declareLostMeans: 'A perda é imputada ao estafeta e o cliente é reembolsado. É irreversível.',
+  declareLostMeans:
+    'A perda é imputada ao estafeta. O cliente não paga nada, e o transportador paga os artigos à loja. É irreversível.',
   isLost: 'Dada como perdida',
   whoseFault: 'Responsabilidade',
   faults: {
@@ -89,7 +91,7 @@ export default {
   readySince: time => `Pronta desde ${time}`,
   couriersNearby: 'Estafetas próximos',
   cancelOrder: 'Cancelar encomenda',
-  comesBackToBuyer: sum => `O cliente é reembolsado em ${sum}.`,
+  cancelIsFree: 'O cliente não paga nada, e recebe de volta o que tiver pago.',
   isCancelled: 'Encomenda cancelada',
   alarms: {
     fire: 'Alarme de incêndio num contentor',

@@ -55,10 +55,11 @@ export default {
   keepGoing: '继续配送',
   goesOn: '已继续配送',
   bringBack: '退回门店',
-  bringBackMeans: '骑手将商品退回门店，顾客获得退款。',
+  bringBackMeans:
+    '骑手将商品退回门店。责任在顾客或其平台时，由其承担配送费和无法再次销售的商品费用；否则顾客无需付款。',
   comesBack: '正在退回',
   declareLost: '标记丢失',
-  declareLostMeans: '商品记为丢失，由骑手承担责任，顾客获得退款。此操作无法撤销。',
+  declareLostMeans: '商品记为丢失，由骑手承担责任：顾客无需付款，配送方向门店赔偿货款。此操作无法撤销。',
   isLost: '已标记丢失',
   whoseFault: '责任方',
   faults: {
@@ -73,7 +74,7 @@ export default {
   readySince: (/** @type {string} */ time) => `${time} 已备货完成`,
   couriersNearby: '查看附近骑手',
   cancelOrder: '取消订单',
-  comesBackToBuyer: (/** @type {string} */ sum) => `将退款 ${sum} 给顾客。`,
+  cancelIsFree: '顾客无需付款，已付的款项全部退回。',
   isCancelled: '订单已取消',
   alarms: { fire: '回收箱火警', tilt: '回收箱倾倒', door: '回收箱门未关', silent: '回收箱传感器无数据' },
   callFireBrigade: (/** @type {string} */ number) => `拨打火警 ${number}`,

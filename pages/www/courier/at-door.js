@@ -259,6 +259,7 @@ function reasonsSheet(step) {
   // The recipient can be at fault only once the courier is at the door.
   const isOnTheWay = step.state === 'picked_up';
   const reasons = FAILURE_REASONS.filter(code => !(isOnTheWay && REASONS_NEEDING_PROOF.includes(code)));
+  const cost = step.delivery?.handledBy ? isOnTheWay && courierTexts.failMeans : courierTexts.ownFaultMeans;
   /**
    * @param {string} reasonCode
    * @param {string} label
@@ -276,7 +277,7 @@ function reasonsSheet(step) {
     </button>`;
   return modal(
     courierTexts.whyCannot,
-    html`${isOnTheWay ? html`<p class="soft">${courierTexts.failMeans}</p>` : nothing}
+    html`${cost ? html`<p class="soft">${cost}</p>` : nothing}
       <div class="pair">
         ${reasons.map(reasonCode =>
           reasonCode === 'recipient_unreachable' && mayLeaveAtDoor(step) && !isCell

@@ -18,7 +18,8 @@ import { connection } from '../shared/connection.js';
 import { trip } from './trip-state.js';
 import { fetchMap } from './trip-map.js';
 import { outboxPage } from './outbox-page.js';
-import { idlePage, offerPage, offerSecondsLeft, travelPage } from './task-pages.js';
+import { offerPage, offerSecondsLeft } from './offer.js';
+import { idlePage, travelPage } from './task-pages.js';
 import { texts as courierTexts } from './texts.js';
 
 /** The day's earnings make room for the longer status while the app reconnects. */
@@ -81,13 +82,20 @@ const changes = lazyView(
   () => /** @type {unknown} */ (nothing),
 );
 
+const closing = lazyView(
+  () => import('./closing/closing.js'),
+  () => /** @type {unknown} */ (undefined),
+);
+
 /** An offer needs the whole screen and an answer within seconds, so notices wait for it. */
 function page() {
   const notices = changes(module => module.noticesView());
-  return trip.offer && offerSecondsLeft() > 0 ? offerPage(trip.offer) : html`${notices}${view()}`;
+  const closingPage = closing(module => module.closingPage());
+  return trip.offer && offerSecondsLeft() > 0 ? offerPage(trip.offer) : html`${notices}${view(closingPage)}`;
 }
 
-function view() {
+/** @param {unknown} closingPage undefined unless a delivery has just ended */
+function view(closingPage) {
   if (location.hash === '#/waiting') return html`${bar()}${outboxPage()}`;
   if (location.hash.startsWith('#/earnings')) return earnings(({ earningsPage }) => earningsPage());
   if (location.hash === '#/alerts') return html`${bar()}${alerts(({ alertsPage }) => alertsPage('courier', ownParty))}`;
@@ -102,6 +110,7 @@ function view() {
         });
     return html`${bar()}${settingsPage()}${mapAppDialog()}`;
   }
+  if (closingPage) return html`${bar()}${closingPage}`;
   const remaining = openSteps();
   const step = remaining.find(each => each.id === form.retryingId) ?? remaining[0];
   if (!step) return html`${bar()}${idlePage()}${mapAppDialog()}`;

@@ -17,9 +17,9 @@ export default {
   wayOnMap: 'Route map',
   phone: 'Call',
   newTask: 'New order',
-  answerIn: time => `Answer in ${time}`,
   longer: minutes => `About ${minutes} min of work`,
   readyAt: time => `Ready at ${time}`,
+  readyOnArrival: 'Ready when you arrive',
   customer: 'Customer',
   distance: metres =>
     inMiles(metres) ?? (metres < 950 ? `${Math.round(metres / 10) * 10} m` : `${(metres / 1000).toFixed(1)} km`),
@@ -74,6 +74,8 @@ export default {
   leftAtDoor: 'Left at the door',
   whyCannot: 'Why can’t you deliver?',
   failMeans: 'The bag goes back to the store, and this trip is not paid.',
+  ownFaultMeans:
+    'With damaged items or a vehicle problem, the trip is not paid. You or your fleet pay for goods that cannot be sold again.',
   tripPaid: 'You are paid once the bag is back.',
   tripUnpaid: 'This trip is not paid.',
   proveRefusal: 'Record the refusal with a photo or a call',
@@ -120,7 +122,8 @@ export default {
   wrongCode: name => `${name} incorrect. Try again.`,
   lockedCode: name => `${name} locked. Ask for a new one.`,
   callStore: 'Call the store',
-  withdrawMeans: 'If you cannot do this delivery, choose a reason. It goes to another courier.',
+  withdrawMeans:
+    'If you cannot do this delivery, choose a reason. It goes to another courier, and you are not paid for it.',
   withdrawn: 'Order released',
   withdraws: {
     store_takes_too_long: 'Wait is too long',

@@ -2,6 +2,7 @@
 import { requestJson, now } from '../shared/api.js';
 import { redraw, showToast } from '../shared/render.js';
 import { localDate, addDays, formatMoney } from '../shared/i18n.js';
+import { trip } from './trip-state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../shared/statement/types.js').Statement} Statement */
@@ -45,19 +46,18 @@ async function read(party) {
     'GET',
     `/v1/accounts/${party}/statement?from=${addDays(today, -1)}&to=${today}&limit=10`,
   );
-  for (const line of lines) {
-    if (payOf(line) > 0 && expected.delete(line.orderId ?? ''))
-      showToast(
-        (line.kind === 'completion' ? texts.deliveredFor : texts.paidFor)(
-          formatMoney({ amount: payOf(line), currency }),
-        ),
-      );
+  const totals = days.find(({ day }) => day === today)?.totals;
+  trip.paidCount = totals?.orders ?? 0;
+  for (const line of lines.filter(each => payOf(each) > 0)) {
+    const pay = { amount: payOf(line), currency };
+    const isShown = line.kind === 'completion' && trip.showPay(line.orderId ?? '', pay);
+    if (expected.delete(line.orderId ?? '') && !isShown)
+      showToast((line.kind === 'completion' ? texts.deliveredFor : texts.paidFor)(formatMoney(pay)));
   }
-  return days.find(({ day }) => day === today)?.totals.earned ?? { amount: 0, currency };
+  return totals?.earned ?? { amount: 0, currency };
 }
 
-/** @param {{id: string, earned: import('../types.js').Money | null}} trip */
-export async function followPay(trip) {
+export async function followPay() {
   for (;;) {
     trip.earned = await read(`courier:${trip.id}`).catch(() => trip.earned);
     redraw();

@@ -14,9 +14,9 @@ export default {
   wayOnMap: 'Mapa com o percurso',
   phone: 'Ligar',
   newTask: 'Nova encomenda',
-  answerIn: time => `Responda em ${time}`,
   longer: minutes => `Demora ${minutes} min`,
   readyAt: time => `Pronta às ${time}`,
+  readyOnArrival: 'Pronta quando chegar',
   customer: 'Cliente',
   distance: metres =>
     metres < 950 ? `${Math.round(metres / 10) * 10} m` : `${(metres / 1000).toFixed(1).replace('.', ',')} km`,
@@ -71,6 +71,8 @@ export default {
   leftAtDoor: 'Deixada à porta',
   whyCannot: 'Porque não pode entregar?',
   failMeans: 'O saco volta à loja e esta viagem não é paga.',
+  ownFaultMeans:
+    'Com artigos danificados ou uma avaria, a viagem não é paga. Os artigos que não possam ser vendidos são cobrados a si ou à sua frota.',
   tripPaid: 'Recebe quando o saco voltar à loja.',
   tripUnpaid: 'Esta viagem não é paga.',
   proveRefusal: 'Registe a recusa com uma foto ou uma chamada',
@@ -125,7 +127,7 @@ export default {
   wrongCode: name => `${name} errado. Tente de novo.`,
   lockedCode: name => `${name} bloqueado. Peça um novo.`,
   callStore: 'Ligar à loja',
-  withdrawMeans: 'Se não puder fazer esta entrega, escolha o motivo. Passa para outro estafeta.',
+  withdrawMeans: 'Se não puder fazer esta entrega, escolha um motivo. Passa para outro estafeta, e não lhe é paga.',
   withdrawn: 'Entrega libertada',
   withdraws: {
     store_takes_too_long: 'A loja demora',

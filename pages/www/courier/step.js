@@ -93,12 +93,11 @@ export const callButton = (phone, more = '', onCall) =>
     : nothing;
 
 /** @param {NonNullable<import('../types.js').Delivery['collect']>} collect */
-export const collectNote = ({ method, amount }) =>
-  html`<p class="note hot">
-    ${icon('till')}<span
-      >${(method === 'cash' ? courierTexts.collect : courierTexts.collectByCard)(formatMoney(amount))}</span
-    >
-  </p>`;
+export const collectText = ({ method, amount }) =>
+  (method === 'cash' ? courierTexts.collect : courierTexts.collectByCard)(formatMoney(amount));
+
+/** @param {NonNullable<import('../types.js').Delivery['collect']>} collect */
+export const collectNote = collect => html`<p class="note hot">${icon('till')}<span>${collectText(collect)}</span></p>`;
 
 /**
  * A badge for the steps that are unsent or were rejected.

@@ -1,18 +1,17 @@
-/// The pages for an offer, for the ride to the next stop, and for a courier without a task.
-import { requestWithRetry, now } from '../shared/api.js';
-import { distance } from '../shared/distance.js';
-import { ICONS, TOAST_MS, countdownDial, html, icon, nothing, modal, redraw } from '../shared/render.js';
+/// The pages for the ride to the next stop, and for a courier without a task.
+import { now } from '../shared/api.js';
+import { connection } from '../shared/connection.js';
+import { TOAST_MS, countdownDial, html, icon, loadingPage, nothing, redraw } from '../shared/render.js';
 import { lazyView } from '../shared/lazy.js';
 import { directionsButton } from '../shared/directions.js';
 import { allowSound, isSoundEnabled } from '../shared/sound.js';
-import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
+import { commonTexts } from '../shared/i18n.js';
 import { failSheet } from './at-door.js';
 import { problemButton, problemSheet } from './at-store.js';
 import { correctionsOf, correctionsPart } from './corrections.js';
 import { arriveAt, isPositionUnknown, ownPoint, watchPosition } from './position.js';
 import {
   addressOf,
-  openStepDialog,
   callButton,
   collectNote,
   recordStep,
@@ -20,29 +19,16 @@ import {
   numberOf,
   rejectionNote,
   runStepAction,
-  closeStepDialog,
   storeOf,
   titleOf,
   directionsTo,
 } from './step.js';
-import { refreshTrip, changeShift, openSteps } from './trip.js';
+import { changeShift, openSteps } from './trip.js';
 import { trip } from './trip-state.js';
 import { tripMap } from './trip-map.js';
 import { texts as courierTexts } from './texts.js';
 
 /** @typedef {import('./trip-state.js').Step} Step */
-
-const DECLINE_REASONS = /** @type {const} */ ([
-  'too_far',
-  'too_heavy',
-  'too_busy',
-  'vehicle_broken',
-  'shift_ending',
-  'other',
-]);
-
-export const offerSecondsLeft = () =>
-  trip.offer ? Math.max(0, Math.ceil((Date.parse(trip.offer.expiresAt) - now()) / 1000)) : 0;
 
 const noPositionNote = () =>
   trip.courier?.onShift && isPositionUnknown()
@@ -56,108 +42,6 @@ const mutedNote = () =>
         ><button @click=${allowSound}>${courierTexts.allowSound}</button>
       </p>`
     : nothing;
-
-/** @param {NonNullable<typeof trip.offer>} offer */
-export function offerPage(offer) {
-  const store = storeOf(offer.storeId);
-  const totalSeconds = (Date.parse(offer.expiresAt) - Date.parse(offer.offeredAt)) / 1000;
-  const isLong = offerSecondsLeft() >= 100;
-  const here = ownPoint();
-  const distanceToStore = here ? courierTexts.distance(distance(here, offer.pickup)) : '';
-  return html`<main>
-      <section class="quarter" aria-labelledby="pay">
-        <p class="sr" role="alert">${courierTexts.newTask}</p>
-        ${
-          offer.keptOpen
-            ? nothing
-            : html`<p role="timer">
-                <svg aria-hidden="true">
-                  <use href="${ICONS}#arc"></use>
-                  <use
-                    href="${ICONS}#arc"
-                    stroke-dasharray="${(offerSecondsLeft() / totalSeconds) * 100} 200"
-                  ></use></svg
-                >${courierTexts.answerIn(isLong ? `${Math.round(offerSecondsLeft() / 60)} ${commonTexts.minutes}` : `${offerSecondsLeft()} ${commonTexts.seconds}`)}
-              </p>`
-        }
-        <h1 id="pay" class="digits">${offer.pay ? formatMoney(offer.pay) : courierTexts.newTask}</h1>
-        ${offer.load ? html`<p>${courierTexts.load(offer.load.weightGrams / 1000, offer.load.cold)}</p>` : nothing}
-        ${
-          offer.addedSeconds === undefined
-            ? nothing
-            : html`<p>${courierTexts.longer(Math.max(1, Math.round(offer.addedSeconds / 60)))}</p>`
-        }
-      </section>
-      <button class="corner" @click=${() => openStepDialog('decline')}>${commonTexts.decline}</button>
-      ${offer.keptOpen ? html`<p class="note">${courierTexts.keptOpen}</p>` : nothing}
-      ${offer.collect ? collectNote(offer.collect) : nothing}
-      <ol class="list">
-        <li>
-          ${icon('shop')}<span class="grow"
-            ><b>${store.name}</b><small class="line">${store.address}</small
-            ><small class="line">${courierTexts.readyAt(formatTime(offer.readyAt))}</small></span
-          ><b>${distanceToStore}</b>
-        </li>
-        <li>
-          ${icon('home')}<span class="grow"
-            ><b>${courierTexts.customer}</b
-            ><small class="line">${commonTexts.deliverBy(formatTime(offer.promiseAt))}</small></span
-          ><b>${courierTexts.distance(distance(offer.pickup, offer.dropoff))}</b>
-        </li>
-      </ol>
-      ${tripMap(
-        [
-          ...ownMarker(),
-          { at: offer.pickup, icon: 'shop', colour: 'edge' },
-          { at: offer.dropoff, icon: 'home', colour: 'go' },
-        ],
-        'rest',
-      )}
-      <button
-        class="go big end"
-        ?disabled=${form.isBusy}
-        @click=${() =>
-          runStepAction(async () => {
-            await requestWithRetry('POST', `/v1/courier-offers/${offer.offerId}/accept`);
-            trip.offer = null;
-            leaveEarnings();
-            await refreshTrip();
-          })}
-      >
-        ${commonTexts.accept}
-      </button>
-    </main>
-    ${
-      form.openDialog === 'decline'
-        ? modal(
-            commonTexts.whyNot,
-            html`<div class="pair">
-              ${DECLINE_REASONS.map(
-                reasonCode =>
-                  html`<button
-                    @click=${() => {
-                      form.openDialog = '';
-                      runStepAction(async () => {
-                        await requestWithRetry('POST', `/v1/courier-offers/${offer.offerId}/decline`, {
-                          reason: reasonCode,
-                        });
-                        trip.offer = null;
-                      });
-                    }}
-                  >
-                    ${courierTexts.declines[reasonCode]}
-                  </button>`,
-              )}
-            </div>`,
-            closeStepDialog,
-          )
-        : nothing
-    }`;
-}
-
-function leaveEarnings() {
-  if (location.hash.startsWith('#/earnings')) location.hash = '#/';
-}
 
 /**
  * The courier's own map marker, if the position is known.
@@ -178,6 +62,18 @@ function arrive(step) {
 }
 
 /**
+ * A courier is due at the store when the bag is ready, but not before the ride from the acceptance can have ended.
+ * @param {Step} step
+ */
+const dueAt = ({ id, stop, delivery }) =>
+  stop.kind === 'dropoff'
+    ? Date.parse(delivery?.promiseAt ?? stop.arrivalEta)
+    : Math.max(
+        Date.parse(delivery?.readyAt ?? stop.arrivalEta),
+        trip.terms[id]?.atStoreBy ?? Date.parse(stop.arrivalEta),
+      );
+
+/**
  * The view on the way to a stop: the destination, the deadline and the arrival button.
  * @param {Step} step
  */
@@ -187,13 +83,7 @@ export function travelPage(step) {
   const fault = isReturn && step.delivery?.fault;
   const store = storeOf(step.stop.storeId ?? step.delivery?.storeId);
   const recipient = trip.recipients[step.id]?.details;
-  const minutes = Math.round(
-    (Date.parse(
-      isStore ? (step.delivery?.readyAt ?? step.stop.arrivalEta) : (step.delivery?.promiseAt ?? step.stop.arrivalEta),
-    ) -
-      now()) /
-      60_000,
-  );
+  const minutes = Math.round((dueAt(step) - now()) / 60_000);
   const laterSteps = openSteps().slice(1, 4);
   return html`<main>
       ${tripMap([...ownMarker(), { at: step.stop.point, icon: isStore ? 'shop' : 'home', colour: 'go' }])}
@@ -247,6 +137,9 @@ const openDeliveries = lazyView(
 
 /** The view without a task. It may suggest a better place to wait. */
 export const idlePage = () =>
+  trip.courier?.onShift && (trip.isAccepting || (!trip.hasLoaded && connection.isUp)) ? loadingPage() : noTaskPage();
+
+const noTaskPage = () =>
   html`<main>
     ${noPositionNote()}${mutedNote()}${correctionsPart()}
     ${trip.courier?.onShift ? openDeliveries(({ openDeliveriesPart }) => openDeliveriesPart()) : nothing}

@@ -3,9 +3,12 @@ import { redraw, html, nothing } from '../shared/render.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../shared/map/map.js').Point} Point */
-/** @typedef {{at: Point, icon: string, colour: 'go' | 'now' | 'edge'}} Place */
+/**
+ * @typedef {{at: Point, icon: string, colour: 'go' | 'now' | 'edge' | 'ink', isDotted?: boolean}} Place `isDotted` is
+ *   for the route to it
+ */
 
-/** @type {[typeof import('../shared/map/map.js'), typeof import('../shared/map/street-route.js')] | null} */
+/** @type {[typeof import('../shared/map/map.js'), typeof import('../shared/map/street-route.js'), typeof import('./place-name.js')] | null} */
 let modules = null;
 
 /**
@@ -13,7 +16,7 @@ let modules = null;
  * @returns {Promise<void>}
  */
 export const fetchMap = () =>
-  Promise.all([import('../shared/map/map.js'), import('../shared/map/street-route.js')])
+  Promise.all([import('../shared/map/map.js'), import('../shared/map/street-route.js'), import('./place-name.js')])
     .then(async found => {
       await found[0].preloadMap();
       modules = found;
@@ -39,24 +42,57 @@ async function computeRoute(places) {
     places.slice(1).map(({ at }, before) => routeAlongStreets(/** @type {Place} */ (places[before]).at, at)),
   );
   if (keyAtStart !== current.places) return;
-  current.picture = { ...current.picture, lines: legs.filter(points => points.length).map(points => ({ points })) };
+  /** @type {import('../shared/map/map.js').Line[]} */
+  const lines = legs.map((points, before) =>
+    places[before + 1]?.isDotted ? { points, isDotted: true, colour: 'ink' } : { points, colour: 'go' },
+  );
+  current.picture = { ...current.picture, lines: lines.filter(({ points }) => points.length) };
   redraw();
+}
+
+const named = { key: '', name: '' };
+
+/**
+ * Returns the estate or street at a point; empty until the map has loaded, and where it has no name.
+ * @param {Point} at
+ */
+export function placeName(at) {
+  const key = positionKey(at);
+  if (modules && key !== named.key) {
+    Object.assign(named, { key, name: '' });
+    modules[2].nameNear(at).then(name => {
+      if (named.key === key) named.name = name;
+      redraw();
+    });
+  }
+  return key === named.key ? named.name : '';
+}
+
+/**
+ * Adds a point to the north, so that a button at the map's top covers none of the others.
+ * @param {Point[]} points
+ */
+function withHeadroom(points) {
+  const latitudes = points.map(({ lat }) => lat);
+  const north = Math.max(...latitudes);
+  return [...points, { lat: north + (north - Math.min(...latitudes)) / 5, lng: points[0]?.lng ?? 0 }];
 }
 
 /**
  * @param {Place[]} places the last one is the destination
- * @param {string} [more] additional CSS classes
+ * @param {boolean} [hasButton] whether a button lies on the map's top
  */
-export function tripMap(places, more = '') {
+export function tripMap(places, hasButton = false) {
   if (!modules || !places.length) return nothing;
-  const key = places.map(({ at }) => positionKey(at)).join();
+  const key = places.map(({ at, icon }) => icon + positionKey(at)).join();
   if (key !== current.places) {
     const ends = places
       .slice(places.length > 1 ? 1 : 0)
       .map(({ at }) => positionKey(at))
       .join();
     // Refits only for a new destination, so that the view does not move while the courier pans.
-    const fit = ends === current.ends ? current.picture.fit : places.map(({ at }) => at);
+    const points = places.map(({ at }) => at);
+    const fit = ends === current.ends ? current.picture.fit : hasButton ? withHeadroom(points) : points;
     Object.assign(current, {
       places: key,
       ends,
@@ -64,5 +100,5 @@ export function tripMap(places, more = '') {
     });
     computeRoute(places);
   }
-  return html`${modules[0].map(texts.wayOnMap, current.picture, `flush ${more}`)}`;
+  return html`${modules[0].map(texts.wayOnMap, current.picture, 'flush')}`;
 }

@@ -64,6 +64,27 @@ export const trip = {
   stores: {},
   /** @type {Money | null} */
   earned: null,
+  /** The number of today's paid deliveries. */
+  paidCount: 0,
+  /**
+   * What the latest deliveries were accepted for: the offered pay, and the expected arrival at the store in ms.
+   * @type {Record<string, {pay?: Money, atStoreBy?: number}>}
+   */
+  terms: {},
+  /**
+   * Shows an order's recorded pay, and returns false if its closing screen is not open.
+   * @type {(orderId: string, pay: Money) => boolean}
+   */
+  showPay: () => false,
+  /**
+   * The hand-over that the server accepted last. On a slow line, that can precede the closing screen's code.
+   * @type {{action: import('../shared/outbox.js').QueuedAction, delivery: Delivery, sentAt: number} | null}
+   */
+  lastHandOver: null,
+  /** False while the page has only its stored copy of the trip. */
+  hasLoaded: false,
+  /** True from the tap on Accept until the trip with that delivery has loaded. */
+  isAccepting: false,
 };
 
 /** The longest delay until a corrected address is shown. */

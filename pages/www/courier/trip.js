@@ -1,5 +1,5 @@
 /// The courier's trip. It is stored on the device, so that work continues offline.
-import { requestJson, clearStoredTrips, sleep } from '../shared/api.js';
+import { requestJson, clearStoredTrips, now, sleep } from '../shared/api.js';
 import { redraw } from '../shared/render.js';
 import { longPoll } from '../shared/connection.js';
 import { queueImport } from '../shared/lazy.js';
@@ -64,6 +64,7 @@ export async function loadTrip(id) {
     const delivery = trip.deliveries[action.about];
     const state = STATE_AFTER_ACTION[action.name];
     if (delivery && state) delivery.state = /** @type {Delivery['state']} */ (state);
+    if (delivery && action.name === 'hand-over') trip.lastHandOver = { action, delivery, sentAt: Date.now() };
     refreshTrip().catch(() => {});
     if (action.name === 'hand-over' && action.body?.collected)
       requestJson('GET', `/v1/deliveries/${action.about}`).then(keepHandedOver, () => {});
@@ -71,7 +72,7 @@ export async function loadTrip(id) {
   trip.onCorrected = delivery => (delivery.collected ? keepHandedOver(delivery) : refreshTrip());
   if (!trip.courier) await refreshTrip();
   pollTrip();
-  withPay(pay => pay.followPay(trip));
+  withPay(pay => pay.followPay());
 }
 
 /**
@@ -91,11 +92,12 @@ function saveTrip() {
   if (!localStorage.getItem('courier')) return;
   const { courier, stops, deliveries, recipients, stores, earned } = trip;
   const numbers = Object.fromEntries(Object.entries(trip.numbers).slice(-20));
+  const terms = Object.fromEntries(Object.entries(trip.terms).slice(-20));
   // The door is left out, because the delivery has ended.
   const handedOver = trip.handedOver.map(delivery => ({ ...delivery, dropoff: undefined }));
   localStorage.setItem(
     `trip ${trip.id}`,
-    JSON.stringify({ courier, stops, deliveries, handedOver, recipients, stores, earned, numbers }),
+    JSON.stringify({ courier, stops, deliveries, handedOver, recipients, stores, earned, numbers, terms }),
   );
 }
 
@@ -103,7 +105,7 @@ function saveTrip() {
 async function pollTrip() {
   for (;;) {
     try {
-      await refreshTrip(trip.courier?.onShift && !trip.stops.length ? 20 : 0);
+      await refreshTrip(trip.hasLoaded && trip.courier?.onShift && !trip.stops.length ? 20 : 0);
       await sleep(trip.courier?.onShift && !trip.stops.length ? (trip.offer ? 1000 : 100) : 3000);
       // Off shift no offers come, so poll rarely, but stop waiting when the shift starts.
       for (let second = 0; second < 30 && !trip.courier?.onShift && !trip.stops.length; second++) await sleep(1000);
@@ -118,12 +120,20 @@ export async function refreshTrip(waitSeconds = 0) {
   const task = await longPoll(`/v1/couriers/${trip.id}/next-task?waitSeconds=${waitSeconds}`, 30_000);
   trip.offer = task.offer ?? null;
   trip.waitAt = task.waitAt ?? null;
+  if (trip.offer) {
+    trip.terms[trip.offer.deliveryId] = { pay: trip.offer.pay };
+    // The offer's time is running, so its store's name is loaded first.
+    loadStore(trip.offer.storeId, trip.offer.pickup).then(redraw, () => {});
+  }
   const known = trip.courier;
   const courier = await requestJson('GET', `/v1/couriers/${trip.id}`);
   // A late response must not overwrite the courier's own change.
   if (trip.courier === known) trip.courier = courier;
   const { stops } = await requestJson('GET', `/v1/couriers/${trip.id}/trip`);
-  trip.stops = stops;
+  Object.assign(trip, { stops, hasLoaded: true });
+  for (const { kind, deliveries, arrivalEta } of trip.stops)
+    for (const { deliveryId } of kind === 'pickup' ? deliveries : [])
+      (trip.terms[deliveryId] ??= {}).atStoreBy ??= Math.max(now(), Date.parse(arrivalEta));
   const openIds = new Set(trip.stops.flatMap(stop => stop.deliveries.map(each => each.deliveryId)));
   for (const { deliveryId, orderId } of Object.values(trip.deliveries))
     if (!openIds.has(deliveryId)) withPay(pay => pay.expectPay(orderId));
@@ -138,7 +148,6 @@ export async function refreshTrip(waitSeconds = 0) {
   if (before.some(({ deliveryId, state }) => trip.deliveries[deliveryId]?.state !== state)) trip.onChanged();
   for (const { storeId, point } of [
     ...Object.values(trip.deliveries).map(each => ({ storeId: each.storeId, point: each.pickup })),
-    ...(trip.offer ? [{ storeId: trip.offer.storeId, point: trip.offer.pickup }] : []),
     ...(trip.waitAt ? [trip.waitAt] : []),
   ])
     await loadStore(storeId, point);

@@ -9,9 +9,9 @@ export default {
   wayOnMap: '路线地图',
   phone: '电话',
   newTask: '新订单',
-  answerIn: (/** @type {string} */ time) => `${time}内接单`,
   longer: (/** @type {number} */ minutes) => `预计用时 ${minutes} 分钟`,
   readyAt: (/** @type {string} */ time) => `预计 ${time} 备好`,
+  readyOnArrival: '到店即可取货',
   customer: '顾客',
   distance: (/** @type {number} */ metres) =>
     metres < 950 ? `${Math.round(metres / 10) * 10} 米` : `${(metres / 1000).toFixed(1)} 公里`,
@@ -61,6 +61,7 @@ export default {
   leftAtDoor: '已放在门口',
   whyCannot: '请选择无法送达的原因',
   failMeans: '上报后商品需退回门店，本趟没有配送费。',
+  ownFaultMeans: '商品损坏或车辆故障时，本趟没有配送费，无法再次销售的商品由您或所在车队赔偿。',
   tripPaid: '商品退回后，本趟配送费照常结算。',
   tripUnpaid: '本趟没有配送费。',
   proveRefusal: '请拍照或致电，留下拒收凭证',
@@ -107,7 +108,7 @@ export default {
   wrongCode: (/** @type {string} */ name) => `${name}错误，请重新输入。`,
   lockedCode: (/** @type {string} */ name) => `${name}已锁定，需要对方重新生成。`,
   callStore: '联系门店',
-  withdrawMeans: '无法完成这一单时，请选择原因，订单将转派其他骑手。',
+  withdrawMeans: '无法完成这一单时，请选择原因。订单将转给其他骑手，本单没有配送费。',
   withdrawn: '已转单',
   withdraws: {
     store_takes_too_long: '门店出货太慢',

@@ -5,7 +5,13 @@ import { commonTexts, errorMessage } from '../shared/i18n.js';
 import { nameOf } from '../shared/names.js';
 import { polled, startPolling } from '../shared/polling.js';
 import { html, nothing } from '../shared/render.js';
-import { finishedStopsCard, interruptionPart, kilogramsText, openCorrection } from '../shared/stop-report/crew-day.js';
+import {
+  finishedStopsCard,
+  interruptionPart,
+  kilogramsText,
+  openCorrection,
+  stopName,
+} from '../shared/stop-report/crew-day.js';
 import { extraFields, readItemChoices } from '../shared/stop-report/fields.js';
 import { texts as reportTexts } from '../shared/stop-report/texts.js';
 import { refreshRoute, route } from './route.js';
@@ -37,7 +43,7 @@ export function lastStopRow(stop) {
       ? reportTexts.outcomes[stop.outcome ?? 'collected']
       : kilogramsText(stop.weightGrams);
   return html`<p class="card row wrap last-stop">
-      <span class="grow">${texts.lastStop(result)}</span
+      <span class="grow">${texts.lastStop(result)}<small>${stopName(stop)}</small></span
       ><button @click=${() => runAction('correct', () => openCorrection(stop, reload))}>${reportTexts.correct}</button>
     </p>
     ${dialogView()}`;

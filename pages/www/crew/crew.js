@@ -1,5 +1,5 @@
 // The crew app: the route on a map, the next stop in large type, then the others in order. It also works offline.
-import { redraw, html, icon, nothing, setTitle, showPage } from '../shared/render.js';
+import { redraw, html, icon, loadingPage, nothing, setTitle, showPage } from '../shared/render.js';
 import { connection } from '../shared/connection.js';
 import { linePlaceholder, lazyView } from '../shared/lazy.js';
 import { chooseMapApp, mapAppDialog } from '../shared/directions.js';
@@ -11,6 +11,7 @@ import { showNoAccess, startApp } from '../shared/start-app.js';
 import { onWake } from '../shared/wake.js';
 import { formatTime, commonTexts, formatClock } from '../shared/i18n.js';
 import {
+  isRouteCurrent,
   loadRoute,
   fullness,
   correctableStop,
@@ -135,6 +136,7 @@ function idlePage() {
       }
     </main>`;
   }
+  if (!isRouteCurrent && connection.isUp) return loadingPage();
   return html`<main>
     <div class="card empty">
       ${icon('check')}

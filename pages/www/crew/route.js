@@ -107,6 +107,9 @@ export function fullness() {
     : 0;
 }
 
+/** False while the page has only its stored copy of the route, and from the shift's start until the next response. */
+export let isRouteCurrent = false;
+
 /** @param {string} id */
 export async function loadRoute(id) {
   route.id = id;
@@ -165,6 +168,7 @@ export async function refreshRoute(readsCrew = false) {
     return;
   }
   noteChanges(response);
+  isRouteCurrent = route.crew?.shift === 'started';
   route.lastStop = response.lastStop;
   route.load = response.load;
   route.stops = response.stops;

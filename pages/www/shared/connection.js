@@ -30,6 +30,10 @@ const failedReads = new Map();
 let isReachable = true;
 let unreachableSince = 0;
 let isPinging = false;
+let answeredAt = -Infinity;
+
+/** Whether the server has answered a read lately. During an outage, only a part of it is then unavailable. */
+export const hasRecentAnswer = () => performance.now() - answeredAt < RETRIED_WITHIN_MS;
 
 /** @param {() => void} listener */
 export const onConnectionChange = listener => listeners.add(listener);
@@ -50,7 +54,10 @@ reads.onEnd = (url, isUnavailable) => {
   if (!path.startsWith('/v1/')) return;
   const last = performance.now();
   if (isUnavailable) failedReads.set(path, { first: failedReads.get(path)?.first ?? last, last });
-  else failedReads.delete(path);
+  else {
+    failedReads.delete(path);
+    answeredAt = last;
+  }
   updateConnection();
 };
 setInterval(updateConnection, 1000);

@@ -69,7 +69,7 @@ const ownDelivery = lazyView(
 
 /** @param {Delivery | undefined} delivery */
 export function courierState(delivery) {
-  if (!seesDeliveries()) return nothing;
+  if (!storeState.hasDeliveries) return nothing;
   if (delivery?.handledBy) return ownDelivery(module => module.chip());
   if (delivery?.state === 'at_pickup') return html`<span class="chip hot">${texts.courierHere}</span>`;
   if (isOverdue(delivery)) return html`<span class="chip hot">${texts.noCourier}</span>`;

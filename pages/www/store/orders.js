@@ -67,9 +67,7 @@ function decline(offer, reasonCode) {
     respondToOffer(offer, () =>
       requestWithRetry('POST', `/v1/offers/${offer.id}/decline`, { reason: reasonCode, lines }),
     );
-  return reasonCode === 'item_sold_out' && offer.lines.length > 1
-    ? withSheets(module => module.askSoldOut(offer, send))
-    : send(undefined);
+  return reasonCode === 'item_sold_out' ? withSheets(module => module.askSoldOut(offer, send)) : send(undefined);
 }
 
 /**
@@ -262,6 +260,11 @@ const declineSheet = (/** @type {Offer} */ offer) =>
     },
   );
 
+const loadingCard = html`<div class="card">
+  <p class="sr">${commonTexts.loading}</p>
+  <p class="ghost"></p>
+</div>`;
+
 /**
  * @param {keyof typeof texts.columns} name
  * @param {Offer[]} offers
@@ -270,9 +273,9 @@ const declineSheet = (/** @type {Offer} */ offer) =>
  */
 const column = (name, offers, card, { above, below } = {}) =>
   html`<section class="stack" aria-labelledby="column-${name}">
-    <h2 id="column-${name}">${texts.columns[name]} · ${offers.length}</h2>
+    <h2 id="column-${name}">${texts.columns[name]}${storeState.offers ? ` · ${offers.length}` : ''}</h2>
     ${above}${repeat(offers, offer => offer.id, card)}
-    ${offers.length ? nothing : html`<p class="soft empty">${texts.noneIn[name]}</p>`}${below}
+    ${offers.length ? nothing : storeState.offers ? html`<p class="soft empty">${texts.noneIn[name]}</p>` : loadingCard}${below}
   </section>`;
 
 /** Whether the orders of rounds are listed. They are hidden by default, because they would crowd out the others. */

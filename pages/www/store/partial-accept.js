@@ -1,7 +1,7 @@
 /// The page for an order with missing goods: the clerk reduces, removes or substitutes lines.
 import { scaleField, scaleText, toGrams } from './weight-input.js';
 import { ApiError, requestWithRetry } from '../shared/api.js';
-import { countdownDial, redraw, html, icon, nothing, showToast } from '../shared/render.js';
+import { countdownDial, redraw, html, icon, loadingPage, nothing, showToast } from '../shared/render.js';
 import { pricePerWeight, priceOfWeight, weight } from '../shared/weights.js';
 import { formatTime, formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
 import { goodsTexts } from './goods/texts.js';
@@ -308,7 +308,8 @@ export function partialAcceptPage(id) {
     changes = new Map();
   }
   ensureItemsLoaded();
-  const offer = storeState.offers?.find(each => each.id === id);
+  if (!storeState.offers) return loadingPage();
+  const offer = storeState.offers.find(each => each.id === id);
   const isOver = !offer || !['open', 'accepted'].includes(offer.state);
   const left = Math.max(0, Math.ceil(secondsTo(offer?.expiresAt)));
   const totalSeconds = offer ? (Date.parse(offer.expiresAt ?? '') - Date.parse(offer.offeredAt)) / 1000 : 1;

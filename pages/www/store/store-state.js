@@ -31,6 +31,8 @@ export const storeState = {
   offers: null,
   /** @type {Map<string, Delivery>} by order ID */
   deliveries: new Map(),
+  /** False until the deliveries have loaded once. */
+  hasDeliveries: false,
   /** @type {Map<string, {code: string, locked: boolean}>} bag codes by delivery */
   codes: new Map(),
   /** @type {Item[] | null} */
@@ -287,6 +289,7 @@ export async function readDeliveries() {
   storeState.deliveries = new Map(
     items.filter(delivery => !delivery.nextDeliveryId).map(delivery => [delivery.orderId, delivery]),
   );
+  storeState.hasDeliveries = true;
   redraw();
   // Codes are read on every poll, because they can be reissued.
   for (const delivery of [...storeState.deliveries.values()].filter(hasBagHere)) {

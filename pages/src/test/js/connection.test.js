@@ -42,7 +42,7 @@ test('polled data is retried early after a quick failure, but not after a timeou
 test('the connection is lost while a retried read gets 503', async context => {
   const { server, load, pass } = openPage(context);
   const { requestJson } = await load('shared/api.js');
-  const { connection } = await load('shared/connection.js');
+  const { connection, hasRecentAnswer } = await load('shared/connection.js');
   async function isUpAfter(ms, status, path = '/v1/bookings') {
     pass(ms);
     server.status = status;
@@ -52,7 +52,9 @@ test('the connection is lost while a retried read gets 503', async context => {
 
   assert.equal(await isUpAfter(0, 503), true);
   for (let poll = 0; poll < 12; poll++) assert.equal(await isUpAfter(5000, 503), false);
+  assert.equal(hasRecentAnswer(), false);
   assert.equal(await isUpAfter(0, 200, '/v1/orders'), false);
+  assert.equal(hasRecentAnswer(), true);
   assert.equal(await isUpAfter(5000, 200), true);
 
   // Neither a rate limit nor a rare background check means an outage.

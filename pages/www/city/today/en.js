@@ -8,7 +8,7 @@ export default {
   open: count => `${count} in progress`,
   failed: count => `${count} not completed`,
   onTime: 'On time',
-  onTimeOf: (onTime, count) => `${onTime} of ${count} delivered`,
+  onTimeOf: (onTime, count) => `${onTime} of ${count} were on time`,
   noDeliveries: 'No deliveries yet',
   average: 'Average time',
   averageOf: time => `${time} on average`,

@@ -10,7 +10,7 @@ export default {
   open: count => `${count} em curso`,
   failed: count => `${count} sem conclusão`,
   onTime: 'Pontualidade',
-  onTimeOf: (onTime, count) => `${onTime} de ${count} entregues`,
+  onTimeOf: (onTime, count) => `${onTime} de ${count} chegaram a horas`,
   noDeliveries: 'Ainda sem entregas',
   average: 'Tempo médio',
   averageOf: time => `${time} em média`,

@@ -24,8 +24,9 @@ async function load() {
 }
 
 /** @param {OpenDelivery} delivery */
-const take = ({ deliveryId }) =>
+const take = ({ deliveryId, pay }) =>
   runStepAction(async () => {
+    trip.terms[deliveryId] = { pay };
     try {
       await requestWithRetry('POST', `/v1/couriers/${trip.id}/open-deliveries/${deliveryId}/take`);
       await refreshTrip();

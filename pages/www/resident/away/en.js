@@ -38,7 +38,7 @@ export default {
   noPickupsWhy: 'Please check again in a few days.',
   away: 'Recycle',
   states: {
-    held: 'Not confirmed',
+    held: 'Finish booking',
     booked: 'Booked',
     missed: 'Missed, rescheduled',
     collected: 'Picked up',

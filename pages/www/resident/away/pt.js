@@ -41,7 +41,7 @@ export default {
   noPickupsWhy: 'Tente de novo daqui a uns dias.',
   away: 'Reciclar',
   states: {
-    held: 'Por confirmar',
+    held: 'Conclua a marcação',
     booked: 'Marcada',
     missed: 'Falhada, a remarcar',
     collected: 'Feita',

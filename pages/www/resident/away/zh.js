@@ -37,7 +37,7 @@ export default {
   noPickupsWhy: '请过几天再来看看。',
   away: '旧物回收',
   states: {
-    held: '待确认',
+    held: '请完成预约',
     booked: '已预约',
     missed: '未上门，已重新安排',
     collected: '已回收',

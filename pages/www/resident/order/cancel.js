@@ -94,7 +94,7 @@ function form(id, terms, isPaid) {
             : nothing
         }
       </dl>
-      <p class="soft">${fee.amount ? texts.whyFee : texts.free}</p>
+      <p class="soft">${!fee.amount ? texts.free : refund.amount ? texts.whyFee : texts.whyFullPrice}</p>
     </section>
     ${
       hasRisen

@@ -26,10 +26,12 @@ const tracking = {
   /** @type {typeof import('../../shared/map/map.js').map | null} loaded when a map is first needed */
   map: null,
   isFollowed: false,
-  /** True until the server stops returning a position. */
+  /** Whether the order has a carrier. */
   isRiding: false,
   /** The carrier and the delivery's state when the position was last requested. */
   step: '',
+  /** The step for which the server had no position. The order's events may follow much later. */
+  rejectedStep: '',
   /** Whether the first request for the position is still under way. */
   isLoading: true,
 };
@@ -55,6 +57,8 @@ async function pollPosition(id) {
   /** @type {Order | undefined} */
   const order = cachedGet(`/v1/orders/${id}`);
   if (document.hidden || !tracking.isRiding || (order && (hasEnded(order) || !hasCarrier(order)))) return;
+  const { step } = tracking;
+  if (step === tracking.rejectedStep) return;
   try {
     tracking.details = await requestJson('GET', `/v1/orders/${id}/courier-position`);
     const point = tracking.details?.point;
@@ -62,7 +66,7 @@ async function pollPosition(id) {
     tracking.picture = {};
   } catch (failure) {
     // A rejection means that the bag was handed over or is being returned. When offline, the last position stays.
-    if (failure instanceof ApiError) Object.assign(tracking, { courier: null, details: null, isRiding: false });
+    if (failure instanceof ApiError) Object.assign(tracking, { courier: null, details: null, rejectedStep: step });
   }
   tracking.isLoading = false;
   redraw();
@@ -112,13 +116,13 @@ function storeMap(order) {
 function carrierRow(order) {
   tracking.isRiding = hasCarrier(order);
   if (!tracking.isRiding) {
-    Object.assign(tracking, { courier: null, details: null, step: '' });
+    Object.assign(tracking, { courier: null, details: null, step: '', rejectedStep: '' });
     return nothing;
   }
   if (!tracking.isFollowed) startTracking(order.orderId);
   const step = `${order.delivery?.courierId} ${order.delivery?.state}`;
   if (step !== tracking.step) {
-    tracking.step = step;
+    Object.assign(tracking, { step, rejectedStep: '' });
     pollPosition(order.orderId);
   }
   if (tracking.isLoading) loading.uses++;

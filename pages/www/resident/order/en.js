@@ -105,7 +105,7 @@ export default {
     charged_by_mistake: 'Incorrect charge',
     other: 'Other',
   },
-  lateRule: 'If the order was more than 10 minutes late, the delivery fee is refunded automatically.',
+  lateRule: 'If the order came much later than promised, the delivery fee is refunded automatically.',
   whichLines: 'Which items?',
   inYourWords: 'Details (optional)',
   claim: 'Request a refund',
@@ -133,7 +133,8 @@ export default {
   callCourier: 'Call courier',
   waits: time => `The courier waits until ${time}. `,
   waitOver: 'The waiting time is over. Call the courier now.',
-  thenReturned: 'After that, the order goes back to the store and the delivery fee is not refunded.',
+  thenReturned:
+    'After that, the order goes back to the store. You then pay the delivery fee, and for any goods that cannot be sold again.',
   thenLeft: 'If nobody answers, the order is left at your door, as you asked.',
   noneWhy: 'Your orders, bookings and recycling pickups appear here.',
   current: 'Current',

@@ -105,7 +105,7 @@ export default {
     charged_by_mistake: 'Cobrança indevida',
     other: 'Outro',
   },
-  lateRule: 'Com mais de 10 minutos de atraso, devolvemos logo a taxa de entrega.',
+  lateRule: 'Se a encomenda chegou muito depois do prometido, devolvemos logo a taxa de entrega.',
   whichLines: 'Que artigos?',
   inYourWords: 'Detalhes (opcional)',
   claim: 'Pedir reembolso',
@@ -133,7 +133,8 @@ export default {
   callCourier: 'Ligar ao estafeta',
   waits: time => `O estafeta espera até às ${time}. `,
   waitOver: 'O tempo de espera terminou. Ligue já ao estafeta.',
-  thenReturned: 'Depois, a encomenda volta à loja e a taxa de entrega não é devolvida.',
+  thenReturned:
+    'Depois, a encomenda volta à loja. Paga então a taxa de entrega e os artigos que não possam ser vendidos de novo.',
   thenLeft: 'Se ninguém atender, a encomenda fica à porta, como pediu.',
   noneWhy: 'As suas encomendas, reservas e recolhas aparecem aqui.',
   current: 'Em curso',

@@ -11,6 +11,9 @@ export default {
   unchangedAfter: time => `${time}, or the booking stays as it is`,
   deposit: sum =>
     `This includes a deposit of ${sum}. You pay it now and get it back afterwards if nothing is damaged or missing.`,
+  deposits: (sum, each) =>
+    `This includes ${sum} of deposits, ${each} for each date. You get each back after its date if nothing is damaged or missing.`,
+  dates: (count, first) => `${count} dates, starting ${first}`,
   change: 'The time changes once you have paid. If it is no longer free by then, you get this payment back.',
   ways: 'Payment method',
   providers: { wechat: 'WeChat Pay', alipay: 'Alipay', card: 'Card or wallet' },

@@ -76,7 +76,7 @@ const backLink = ({ kind, page }) =>
  */
 function dueCard(subject, due, until, seller) {
   const left = minutesTo(until);
-  const summary = subject.summary();
+  const summary = subject.summary(due);
   return html`<section class="card now" aria-label=${texts.toPay}>
       <div class="head">
         <p class="soft">${texts.toPay}</p>

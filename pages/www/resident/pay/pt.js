@@ -13,6 +13,9 @@ export default {
   unchangedAfter: time => `${time}; depois a reserva fica como está`,
   deposit: sum =>
     `Inclui uma caução de ${sum}. Paga-a agora e recebe-a de volta no fim, se nada estiver danificado ou em falta.`,
+  deposits: (sum, each) =>
+    `Inclui ${sum} de cauções, ${each} por data. Recebe cada uma de volta depois da sua data, se nada estiver danificado ou em falta.`,
+  dates: (count, first) => `${count} datas, a primeira: ${first}`,
   change: 'O horário muda depois do pagamento. Se já não estiver livre, este pagamento é devolvido.',
   ways: 'Forma de pagamento',
   providers: { wechat: 'WeChat Pay', alipay: 'Alipay', card: 'Cartão ou carteira digital' },

@@ -8,6 +8,7 @@ import { dayAndSpan } from '../shared/time-text.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
+/** @typedef {import('../../types.js').Money} Money */
 /**
  * @typedef {{
  *   what: string,
@@ -24,14 +25,38 @@ import { texts } from './texts.js';
 const summariseOrder = order => ({ what: goodsSummary(order), isOver: order.state === 'cancelled' });
 
 /**
- * @param {Booking} booking
+ * @param {string} names
+ * @param {import('../../types.js').BookingSeries} series
+ * @param {Money} deposit of one date
  * @returns {Summary}
  */
-function summariseBooking({ lines, start, end, state, charges, payments }) {
+function summariseSeries(names, { occurrences }, deposit) {
+  const dates = occurrences.filter(({ state }) => state === 'held');
+  const [first] = dates;
+  const deposits = formatMoney({ ...deposit, amount: deposit.amount * dates.length });
+  return {
+    what: first ? `${names} · ${texts.dates(dates.length, dayAndSpan(first.start, first.end))}` : names,
+    isOver: false,
+    note: deposit.amount
+      ? html`<p class="note">${icon('again')}<span>${texts.deposits(deposits, formatMoney(deposit))}</span></p>`
+      : nothing,
+  };
+}
+
+/**
+ * @param {Booking} booking
+ * @param {Money} [due] more than the booking's own charges if the payment is for its whole series
+ * @returns {Summary | undefined}
+ */
+function summariseBooking({ lines, start, end, state, charges, payments, seriesId }, due) {
   const names = lines
     .map(({ resourceId }) => nameOf(cachedGet(`/v1/resources/${resourceId}`) ?? { name: '…' }))
     .join(commonTexts.comma);
   const change = payments?.find(each => each.until && each.state === 'pending');
+  if (seriesId && !change && charges && due && due.amount > charges.fee.amount + charges.deposit.amount) {
+    const series = cachedGet(`/v1/booking-series/${seriesId}`);
+    return series && summariseSeries(names, series, charges.deposit);
+  }
   const deposit = state === 'held' && charges?.deposit.amount ? charges.deposit : undefined;
   return {
     what: `${names} · ${dayAndSpan(change?.from ?? start, change?.until ?? end)}`,
@@ -57,7 +82,7 @@ const summarisePickup = ({ lines, window, state }) => ({
   isOver: state === 'expired' || state === 'cancelled',
 });
 
-/** @type {Record<'order' | 'booking' | 'pickup', {page: string, summarise: (it: any) => Summary}>} */
+/** @type {Record<'order' | 'booking' | 'pickup', {page: string, summarise: (it: any, due?: Money) => Summary | undefined}>} */
 const KINDS = {
   order: { page: '/resident/order/?id=', summarise: summariseOrder },
   booking: { page: '/resident/borrow/#/booking/', summarise: summariseBooking },
@@ -78,7 +103,8 @@ export function subjectInUrl() {
       id,
       checkouts: `${path}/checkouts`,
       page: KINDS[kind].page + id,
-      summary: () => (cachedGet(path) ? KINDS[kind].summarise(cachedGet(path)) : undefined),
+      summary: (/** @type {Money | undefined} */ due = undefined) =>
+        cachedGet(path) ? KINDS[kind].summarise(cachedGet(path), due) : undefined,
     };
   }
   return null;

@@ -9,6 +9,9 @@ export default {
   cancelledAfter: (/** @type {string} */ time) => `${time} 前，超时自动取消`,
   unchangedAfter: (/** @type {string} */ time) => `${time} 前，超时则预约不变`,
   deposit: (/** @type {string} */ sum) => `其中含押金 ${sum}。押金现在一并支付，用完后如无损坏或缺失，原路退回。`,
+  deposits: (/** @type {string} */ sum, /** @type {string} */ each) =>
+    `其中含押金 ${sum}，每次 ${each}。每次用完后如无损坏或缺失，该次押金原路退回。`,
+  dates: (/** @type {number} */ count, /** @type {string} */ first) => `共 ${count} 次，首次 ${first}`,
   change: '支付后才会更改时间。如果届时该时段已被约走，这笔钱原路退回。',
   ways: '支付方式',
   providers: { wechat: '微信支付', alipay: '支付宝', card: '银行卡或电子钱包' },

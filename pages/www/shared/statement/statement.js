@@ -224,7 +224,7 @@ export function statementView({
     const range = picker.range();
     return html`<main>
       ${above(accountOf(path).value)}
-      <div class="row wrap">
+      <div class="row wrap statement-tools">
         ${picker.part()}
         <div class="row wrap push">
           ${fileButton('downloadStatement', texts.download, '')}${fileButton('downloadCodes', texts.downloadCodes, 'plain')}

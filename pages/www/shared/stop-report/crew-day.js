@@ -3,13 +3,14 @@ import { hasRole, now, requestWithRetry } from '../api.js';
 import { isRunning, openFormDialog, runAction } from '../forms.js';
 import { commonTexts, formatTime } from '../i18n.js';
 import { inLanguage, nameOf } from '../names.js';
-import { html, icon, nothing } from '../render.js';
+import { html, icon, nothing, showToast } from '../render.js';
 import { inOneLanguage } from './address.js';
 import { gramsIn, pickupFields, pickupReport, readItemChoices, reasonField, weightField } from './fields.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Stop} Stop */
 /** @typedef {() => Promise<unknown>} Reload */
+/** @typedef {import('../forms.js').FormValues} FormValues */
 
 export const kilogramsText = (grams = 0) => `${(grams / 1000).toLocaleString(commonTexts.language)} kg`;
 
@@ -19,14 +20,42 @@ export const stopName = stop =>
   inLanguage(stop.name, stop.secondName) ||
   (stop.items ?? []).map(nameOf).join(', ');
 
+/** @type {(stop: Stop, report: object, reload: Reload) => Promise<unknown>} */
+const sendCorrection = ({ stopId }, report, reload) =>
+  requestWithRetry('POST', `/v1/stops/${stopId}/corrections`, report)
+    .then(reload)
+    .then(() => showToast(texts.corrected));
+
+/**
+ * Sends the correction of a point's stop, but first queries a weight that is probably a typing error.
+ * @param {Stop} stop
+ * @param {FormValues} values
+ * @param {Reload} reload
+ */
+async function correctPoint(stop, values, reload) {
+  const { minLikelyGrams = 0, maxLikelyGrams = Infinity } = stop;
+  const report = { outcome: values.outcome, weightGrams: gramsIn(values), reason: values.reason };
+  const isTooLight = report.outcome === 'collected' && report.weightGrams < minLikelyGrams;
+  if (report.weightGrams <= maxLikelyGrams && !isTooLight) return sendCorrection(stop, report, reload);
+  return openFormDialog({
+    title: texts.isWeightRight(kilogramsText(report.weightGrams)),
+    text: () =>
+      html`<p>${texts.likelyWeight(Math.ceil(minLikelyGrams / 1000), Math.floor(maxLikelyGrams / 1000))}</p>
+        <button @click=${() => openCorrection(stop, reload, values)}>${texts.changeWeight}</button>`,
+    button: texts.weightIsRight,
+    run: () => sendCorrection(stop, report, reload),
+  });
+}
+
 /**
  * @param {Stop} stop
  * @param {Reload} reload
+ * @param {FormValues} [typed] the values of a correction whose weight was queried
  */
-export async function openCorrection(stop, reload) {
-  const { stopId, pickupId, items = [], outcome, weightGrams } = stop;
+export async function openCorrection(stop, reload, typed) {
+  const { pickupId, items = [], outcome, weightGrams } = stop;
   // A crew usually corrects its own slip. An operator's reason is shown to the crew.
-  const reason = hasRole('operator') ? reasonField : { ...reasonField, value: texts.slip };
+  const reason = { ...reasonField, value: typed?.reason ?? (hasRole('operator') ? '' : texts.slip) };
   openFormDialog({
     title: texts.correctReport,
     text: () => html`<p><b>${stopName(stop)}</b>${pickupId ? html`<small>${texts.correctMeans}</small>` : nothing}</p>`,
@@ -37,22 +66,15 @@ export async function openCorrection(stop, reload) {
             name: 'outcome',
             label: texts.outcome,
             kind: 'choice',
-            value: outcome,
+            value: typed?.outcome ?? outcome,
             options: Object.entries(texts.outcomes),
           },
-          weightField(weightGrams),
+          weightField(typed ? gramsIn(typed) : weightGrams),
           reason,
         ],
     button: texts.correct,
-    successText: texts.corrected,
     run: values =>
-      requestWithRetry(
-        'POST',
-        `/v1/stops/${stopId}/corrections`,
-        pickupId
-          ? pickupReport(items, values)
-          : { outcome: values.outcome, weightGrams: gramsIn(values), reason: values.reason },
-      ).then(reload),
+      pickupId ? sendCorrection(stop, pickupReport(items, values), reload) : correctPoint(stop, values, reload),
   });
 }
 

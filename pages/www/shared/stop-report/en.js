@@ -26,6 +26,10 @@ export default {
   correctMeans:
     'Enter what really happened. The first report stays in the record. A resident gets back what they paid too much, and is never charged more.',
   corrected: 'Report corrected',
+  isWeightRight: weight => `Is ${weight} right?`,
+  likelyWeight: (least, most) => `Between ${least} and ${most} kg is likely here.`,
+  changeWeight: 'Change the weight',
+  weightIsRight: 'Yes, it is right',
   offRoad: 'Take off the road',
   offRoadMeans:
     'For a breakdown or an accident. The shift ends now and its stops go to other crews. The load stays in the vehicle.',

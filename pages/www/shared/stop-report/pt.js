@@ -28,6 +28,10 @@ export default {
   correctMeans:
     'Indique o que aconteceu. O primeiro registo mantém-se. O residente recebe o que pagou a mais e não paga mais nada.',
   corrected: 'Registo corrigido',
+  isWeightRight: weight => `São mesmo ${weight}?`,
+  likelyWeight: (least, most) => `Aqui, o provável é entre ${least} e ${most} kg.`,
+  changeWeight: 'Alterar o peso',
+  weightIsRight: 'Sim, está certo',
   offRoad: 'Tirar de serviço',
   offRoadMeans:
     'Para uma avaria ou acidente. O turno termina já e as paragens passam para outras equipas. A carga fica no veículo.',

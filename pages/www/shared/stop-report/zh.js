@@ -19,6 +19,11 @@ export default {
   correctReport: '更正上报结果',
   correctMeans: '请填写实际情况，原记录会保留。居民多付的费用会退回，少付的不再补收。',
   corrected: '已更正',
+  isWeightRight: (/** @type {string} */ weight) => `确定是 ${weight} 吗？`,
+  likelyWeight: (/** @type {number} */ least, /** @type {number} */ most) =>
+    `这里的重量一般在 ${least} 到 ${most} 公斤之间。`,
+  changeWeight: '修改重量',
+  weightIsRight: '重量没错',
   offRoad: '暂停出车',
   offRoadMeans: '用于车辆故障或事故。班次立即结束，剩余站点转给其他清运队，已装载的物品留在车上。',
   isOffRoad: (/** @type {string | number} */ reason) => `已暂停出车：${reason}`,

@@ -1,10 +1,11 @@
 /// The store's way out of an accepted order: cancelling it, or passing it to the next store.
 import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { isRunning, runAction } from '../../shared/forms.js';
-import { errorMessage, formatMoney } from '../../shared/i18n.js';
+import { commonTexts, errorMessage, formatMoney } from '../../shared/i18n.js';
 import { html, modal, nothing, redraw } from '../../shared/render.js';
+import { goodsTexts } from '../goods/texts.js';
 import { titleOf } from '../offers.js';
-import { readDeliveries, replaceOffer } from '../store-state.js';
+import { lineName, readDeliveries, replaceOffer } from '../store-state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Offer} Offer */
@@ -13,10 +14,11 @@ import { texts } from './texts.js';
  * @typedef {{
  *   offer: Offer,
  *   reason: Reason,
+ *   soldOut: Set<number>,
  *   order?: import('../../types.js').Order,
  *   terms?: import('../../types.js').CancellationTerms,
  *   error?: string,
- * }} Cancelling
+ * }} Cancelling `soldOut` has the numbers of the ticked lines
  */
 
 const STORE_REASONS = /** @type {const} */ (['store_too_busy', 'item_sold_out', 'store_closed', 'other']);
@@ -29,13 +31,28 @@ let current = null;
 const reasonsFor = offer => (offer.kind === 'counter' ? COUNTER_REASONS : STORE_REASONS);
 
 /**
+ * The goods in the bag. A line with a substitute can have two names.
+ * @param {Offer} offer
+ */
+function namesByLine({ acceptedLines, lines }) {
+  /** @type {Map<number, string[]>} */
+  const names = new Map();
+  for (const part of acceptedLines ?? lines)
+    if (part.quantity) names.set(part.line, [...(names.get(part.line) ?? []), lineName(part)]);
+  return names;
+}
+
+/**
  * Opens the dialog, or shows the terms of another reason.
  * @param {Offer} offer
  * @param {Reason} [reason]
  */
 export async function ask(offer, reason = reasonsFor(offer)[0]) {
+  const before = current?.offer.id === offer.id ? current : undefined;
+  const lines = [...namesByLine(offer).keys()];
+  const soldOut = before?.soldOut ?? new Set(lines.length === 1 ? lines : []);
   /** @type {Cancelling} */
-  const next = { offer, reason, order: current?.offer.id === offer.id ? current.order : undefined };
+  const next = { offer, reason, soldOut, order: before?.order };
   current = next;
   redraw();
   try {
@@ -88,14 +105,35 @@ function cost({ order, terms }) {
     ${order.payment?.paidAlready && terms.refund.amount ? html`<p class="note hot"><span>${texts.payBack(formatMoney(terms.refund))}</span></p>` : nothing}`;
 }
 
+/** @param {Cancelling} cancelling */
+const soldOutChoice = ({ offer, soldOut }) =>
+  html`<fieldset>
+    <legend>${goodsTexts.whatIsSoldOut}</legend>
+    ${[...namesByLine(offer)].map(
+      ([line, names]) =>
+        html`<label class="tick"
+          ><input
+            type="checkbox"
+            .checked=${soldOut.has(line)}
+            @change=${() => {
+              if (!soldOut.delete(line)) soldOut.add(line);
+              redraw();
+            }}
+          /><span>${names.join(commonTexts.comma)}</span></label
+        >`,
+    )}
+    <p class="soft">${goodsTexts.goesOffSale}</p>
+  </fieldset>`;
+
 export function view() {
   if (!current) return nothing;
   const cancelling = current;
   const { offer, reason, order, terms, error } = cancelling;
-  const isDisabled = !terms?.allowed || isRunning('cancel order');
-  const passOn = () => requestWithRetry('POST', `/v1/orders/${offer.orderId}/pass-on`, { reason });
+  const lines = reason === 'item_sold_out' ? [...cancelling.soldOut] : undefined;
+  const isDisabled = !terms?.allowed || lines?.length === 0 || isRunning('cancel order');
+  const passOn = () => requestWithRetry('POST', `/v1/orders/${offer.orderId}/pass-on`, { reason, lines });
   const cancel = () =>
-    requestWithRetry('POST', `/v1/orders/${offer.orderId}/cancel`, { reason, feeAtMost: terms?.fee });
+    requestWithRetry('POST', `/v1/orders/${offer.orderId}/cancel`, { reason, lines, feeAtMost: terms?.fee });
   return modal(
     texts.title(titleOf(offer)),
     html`<fieldset class="row wrap">
@@ -112,6 +150,7 @@ export function view() {
             >`,
         )}
       </fieldset>
+      ${lines ? soldOutChoice(cancelling) : nothing}
       <div class="stack" role="status">${error ? html`<p class="hot">${error}</p>` : cost(cancelling)}</div>
       ${
         order?.canPassOn

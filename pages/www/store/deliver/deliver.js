@@ -2,7 +2,7 @@
 import { requestJson } from '../../shared/api.js';
 import { mapAppDialog } from '../../shared/directions.js';
 import { isRunning, runAction } from '../../shared/forms.js';
-import { html, icon, nothing, repeat } from '../../shared/render.js';
+import { html, icon, loadingPage, nothing, repeat } from '../../shared/render.js';
 import { formatTime, commonTexts } from '../../shared/i18n.js';
 import { loadStyles } from '../../shared/styles.js';
 import { handOverPage } from '../../courier/at-door.js';
@@ -186,6 +186,7 @@ const withoutCodeButton = (step, handOver) =>
 /** @param {string} id the delivery whose door step is open; empty for the list */
 export function deliverPage(id) {
   followTrip();
+  if (!storeState.hasDeliveries) return loadingPage();
   const steps = carriedSteps();
   const atDoor =
     steps.find(step => step.id === form.lateId && step.state === 'returning') ??

@@ -5,7 +5,8 @@ export default {
   weighHow: (weight, price) =>
     `${weight} ordered at ${price}. Type the weight, or scan the label. The customer pays for no more than was ordered.`,
   whatIsSoldOut: 'Which items are sold out?',
-  goesOffSale: 'Missing items go off sale until you count or receive them. Items without a count return tomorrow.',
+  goesOffSale:
+    'Missing items go off sale, and their free stock is set to 0, until you count or receive them. Items without a count return tomorrow.',
   declineOrder: 'Decline the order',
   refundLater: 'The goods are restocked. Refund them later under Sales.',
   whatIsSaleable: 'What can be sold again?',

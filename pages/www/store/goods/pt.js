@@ -7,7 +7,8 @@ export default {
   weighHow: (weight, price) =>
     `${weight} encomendados a ${price}. Escreva o peso ou leia a etiqueta. O cliente não paga mais do que encomendou.`,
   whatIsSoldOut: 'O que está esgotado?',
-  goesOffSale: 'Os artigos em falta saem de venda até nova contagem ou receção. Os artigos sem contagem voltam amanhã.',
+  goesOffSale:
+    'Os artigos em falta saem de venda e o seu stock livre passa a 0, até os contar ou receber. Os artigos sem contagem voltam amanhã.',
   declineOrder: 'Recusar a encomenda',
   refundLater: 'Os artigos foram repostos. Reembolse-os mais tarde em Vendas.',
   whatIsSaleable: 'O que pode voltar a ser vendido?',

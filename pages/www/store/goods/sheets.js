@@ -142,7 +142,8 @@ const ticked = (lines, form) => lines.filter((_, index) => form.getAll('line').i
  * @param {(lines: number[]) => Promise<unknown>} decline
  */
 export function askSoldOut(offer, decline) {
-  let isChosen = false;
+  const isOnly = offer.lines.length === 1;
+  let isChosen = isOnly;
   /** @param {Event} event */
   const changed = ({ target }) => {
     isChosen = Boolean(/** @type {HTMLInputElement} */ (target).form?.querySelector(':checked'));
@@ -160,7 +161,7 @@ export function askSoldOut(offer, decline) {
       modal(
         goodsTexts.whatIsSoldOut,
         html`<form class="stack" @submit=${submit(send)}>
-          ${checkboxList(offer.lines, false, changed)}
+          ${checkboxList(offer.lines, isOnly, changed)}
           <p class="soft">${goodsTexts.goesOffSale}</p>
           <button class="go big" ?disabled=${!isChosen}>${goodsTexts.declineOrder}</button>
         </form>`,

@@ -3,7 +3,7 @@ export default {
   weighHow: (/** @type {string} */ weight, /** @type {string} */ price) =>
     `订了 ${weight}，${price}。输入重量，或扫秤上的标签。超出的部分不多收钱。`,
   whatIsSoldOut: '哪些商品已售罄？',
-  goesOffSale: '缺的商品会暂停售卖，重新盘点或进货后恢复。不计库存的商品明天自动恢复。',
+  goesOffSale: '缺货的商品将停售，可售库存清零，盘点或入库后恢复。不计库存的商品明天自动恢复。',
   declineOrder: '确认拒单',
   refundLater: '商品已恢复库存，请稍后在“营业”中办理退款。',
   whatIsSaleable: '哪些商品可以再次销售？',

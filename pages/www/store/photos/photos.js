@@ -1,6 +1,7 @@
 /// Adds photos to many items: from files that are named after them, or with the camera, one item after another.
 import { scanButton } from '../../shared/camera-scan.js';
 import { itemPicture } from '../../shared/goods.js';
+import { commonTexts } from '../../shared/i18n.js';
 import { html, icon, live, modal, nothing, redraw } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
 import { findItems } from '../item-search.js';
@@ -122,7 +123,8 @@ function startPart() {
       />${scanButton(find)}
     </div>
     <p class="soft" role="status">
-      ${uploading.size ? storeTexts.sendingPhoto : status} ${texts.without(without.length)}
+      ${uploading.size ? storeTexts.sendingPhoto : status}
+      ${storeState.items ? texts.without(without.length) : commonTexts.loading}
     </p>
     ${problem ? html`<p class="hot" role="alert">${problem}</p>` : nothing}
     ${
@@ -132,7 +134,7 @@ function startPart() {
           </ul>`
         : nothing
     }
-    ${search.trim() && !listed.length ? html`<p>${storeTexts.noItems}</p>` : nothing}`;
+    ${storeState.items && search.trim() && !listed.length ? html`<p>${storeTexts.noItems}</p>` : nothing}`;
 }
 
 function close() {

@@ -39,6 +39,8 @@ export default {
     none: 'On sale again',
   },
   countHint: 'Leave it empty if you do not count this item. It is then on sale until you mark it sold out.',
+  countMeans: recorded =>
+    `This replaces the recorded stock of ${recorded}. Include the goods in packed bags that are still in the store.`,
   noBarcode: 'Leave empty if it has none',
   updated: time => `Stock last updated ${time}`,
   fromTill: 'Update from the till',

@@ -35,6 +35,8 @@ export default {
   mark: { today: 'Esgotado hoje', until_further_notice: 'Até novo aviso', none: 'Voltar a vender' },
   marked: { today: 'Esgotado até amanhã', until_further_notice: 'Esgotado até novo aviso', none: 'De novo à venda' },
   countHint: 'Deixe em branco se não conta este artigo. Fica à venda até o marcar como esgotado.',
+  countMeans: recorded =>
+    `Substitui o stock registado de ${recorded}. Inclua os artigos dos sacos que ainda estão na loja.`,
   noBarcode: 'Deixe em branco se não tiver',
   updated: time => `Stock atualizado: ${time}`,
   fromTill: 'Atualizar pela caixa',

@@ -13,6 +13,7 @@ import { replaceItem, storeState } from '../store-state.js';
 import { saleBlockerOf } from '../terms/obstacle.js';
 import { texts as termsTexts } from '../terms/texts.js';
 import { STOCK_GRAMS } from '../weight-input.js';
+import { openCount } from './count.js';
 import { soldOutButtons, soldOutPeriod } from './sold-out.js';
 import { texts } from './texts.js';
 
@@ -124,7 +125,7 @@ function saleSwitch(item, changed) {
 }
 
 /**
- * @param {(item: Item) => unknown} edit opens the item's form, which starts with its count
+ * @param {(item: Item) => unknown} edit opens the item's form
  * @param {(item: Item) => unknown} editSpecial
  * @param {() => unknown} changed
  * @returns {import('../../shared/table/table.js').Column<Item>[]}
@@ -150,7 +151,7 @@ export const stockColumns = (edit, editSpecial, changed) => [
     cell: item =>
       item.uncounted
         ? soldOutButtons(item, changed)
-        : html`<button class=${item.missingSince || item.shortage ? 'go' : ''} @click=${() => edit(item)}>
+        : html`<button class=${item.missingSince || item.shortage ? 'go' : ''} @click=${() => openCount(item)}>
             ${goodsTexts.countIt}
           </button>`,
   },

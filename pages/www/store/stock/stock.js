@@ -15,6 +15,7 @@ import { storeState } from '../store-state.js';
 import { texts as termsTexts } from '../terms/texts.js';
 import { texts as storeTexts } from '../texts.js';
 import { tillSetting } from '../till/setting.js';
+import { countSheet } from './count.js';
 import { countOf, resetOrder, stockList } from './list.js';
 import { stockColumns } from './rows.js';
 import { texts } from './texts.js';
@@ -194,7 +195,7 @@ function lastUpdate() {
 }
 
 const toolbar = () =>
-  html`<div class="row wrap">
+  html`<div class="row wrap stock-tools">
     <label class="find"
       >${icon('search')}<input
         type="search"
@@ -226,7 +227,10 @@ const toolbar = () =>
         <button @click=${editLabels}>${goodsTexts.scaleLabels}</button>
       </div>
     </details>
-    <button class="go" @click=${() => edit({})}>${icon('plus')}${storeTexts.newItem}</button>
+    <button class="go" aria-label=${storeTexts.newItem} @click=${() => edit({})}>
+      ${icon('plus')}<span>${storeTexts.newItem}</span>
+    </button>
+    ${lastUpdate()}
   </div>`;
 
 /** @param {ReturnType<typeof stockList>} list */
@@ -257,9 +261,9 @@ function itemsTable({ source, rows, more, categories, counts, specialCount }) {
 startPolling();
 
 export function stock() {
-  const specialSheet = specialModule?.specialSheet();
+  const rowSheet = specialModule?.specialSheet() ?? countSheet();
   const sheet =
-    specialSheet ??
+    rowSheet ??
     itemModule?.itemSheet(editSpecial) ??
     labelsModule?.labelsSheet() ??
     photosModule?.photosSheet() ??
@@ -271,7 +275,7 @@ export function stock() {
   if (isClosed && isEditing) void list.source.reload();
   if (isClosed) void tillSetting().reload();
   hadSheet = Boolean(sheet);
-  isEditing = Boolean(specialSheet || (itemModule?.isOpen() && !itemModule.isNew()));
+  isEditing = Boolean(rowSheet || (itemModule?.isOpen() && !itemModule.isNew()));
   return html`<main class="paned stock">
       ${
         list.blocked
@@ -281,7 +285,7 @@ export function stock() {
             </p>`
           : nothing
       }
-      ${toolbar()} ${lastUpdate()}
+      ${toolbar()}
       <div class="panes">${categoryRail(list.categories)}${itemsTable(list)}</div>
     </main>
     ${sheet ?? nothing}`;

@@ -33,6 +33,8 @@ export default {
   mark: { today: '今日售罄', until_further_notice: '长期售罄', none: '恢复售卖' },
   marked: { today: '已售罄，明天自动恢复', until_further_notice: '已售罄，需手动恢复', none: '已恢复售卖' },
   countHint: '不计库存的商品请留空，标记售罄前会一直在售。',
+  countMeans: (/** @type {string} */ recorded) =>
+    `保存后替换当前记录的库存（${recorded}）。已装袋但还在店里的货也要算上。`,
   noBarcode: '没有条码可留空',
   updated: (/** @type {string} */ time) => `库存更新于 ${time}`,
   fromTill: '用收银机文件更新',

@@ -2,6 +2,7 @@
 import { requestJson, requestWithRetry } from '../../../shared/api.js';
 import { openFormDialog } from '../../../shared/forms.js';
 import { commonTexts, errorMessage, formatCode, formatMoney, UserError } from '../../../shared/i18n.js';
+import { lineNameOf } from '../../../shared/names.js';
 import { polledByKey } from '../../../shared/polling.js';
 import { html, live, nothing, redraw } from '../../../shared/render.js';
 import { moneyRow } from './cards.js';
@@ -29,6 +30,28 @@ const termsOf = polledByKey(key => {
 }, 5);
 
 /**
+ * @param {OrderRecord['order']} order
+ * @param {Set<number>} soldOut the numbers of the ticked lines
+ */
+const soldOutChoice = ({ lines }, soldOut) =>
+  html`<fieldset>
+    <legend>${texts.whatIsSoldOut}</legend>
+    ${lines
+      .filter(({ filled }) => filled?.quantity !== 0)
+      .map(
+        each =>
+          html`<label class="tick"
+            ><input
+              type="checkbox"
+              .checked=${soldOut.has(each.line)}
+              @change=${() => soldOut.delete(each.line) || soldOut.add(each.line)}
+            /><span>${lineNameOf(each.filled?.outcome === 'substituted' ? each.filled : each)}</span></label
+          >`,
+      )}
+    <p class="soft">${texts.goesOffSale}</p>
+  </fieldset>`;
+
+/**
  * Shows what the buyer gets back for each reason and responsible party, and never charges more than it showed.
  * @param {OrderRecord} record
  * @param {Reload} reload
@@ -41,6 +64,9 @@ export function cancel({ order }, reload) {
     Object.assign(choice, change);
     redraw();
   };
+  /** @type {Set<number>} */
+  const soldOut = new Set();
+  const asksForLines = () => choice.reason === 'item_sold_out' && Boolean(order.storeId);
   const isPaid = order.payment?.status === 'authorised' || order.payment?.status === 'captured';
   const text = () => {
     const { value, error } = terms();
@@ -52,6 +78,7 @@ export function cancel({ order }, reload) {
           ${CANCEL_REASONS.map(reason => html`<option value=${reason}>${texts.reasons[reason]}</option>`)}
         </select></label
       >
+      ${asksForLines() ? soldOutChoice(order, soldOut) : nothing}
       <fieldset class="row wrap">
         <legend>${texts.whoIsResponsible}</legend>
         ${FAULTS.map(
@@ -91,7 +118,9 @@ export function cancel({ order }, reload) {
     async run() {
       const { value, reload: reloadTerms } = terms();
       if (!value) throw new UserError(texts.termsFirst);
-      const request = { reason: choice.reason, fault: choice.fault || undefined, feeAtMost: value.fee };
+      const lines = asksForLines() ? [...soldOut] : undefined;
+      if (lines?.length === 0) throw new UserError(texts.tickSoldOut);
+      const request = { reason: choice.reason, lines, fault: choice.fault || undefined, feeAtMost: value.fee };
       await requestWithRetry('POST', `/v1/orders/${order.orderId}/cancel`, request).finally(() =>
         Promise.all([reload(), reloadTerms()]),
       );

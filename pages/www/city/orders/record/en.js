@@ -66,6 +66,10 @@ export default {
   fee: 'Cancellation fee',
   backToBuyer: 'Back to the buyer',
   termsFirst: 'Wait until the amounts are shown.',
+  whatIsSoldOut: 'Which items are sold out?',
+  goesOffSale:
+    'Ticked items go off sale at this store, and their free stock is set to 0, until the store counts or receives them.',
+  tickSoldOut: 'Tick the items that are sold out.',
   cancelled: 'Order cancelled',
   newCodes: {
     delivery: 'New delivery code',

@@ -68,6 +68,10 @@ export default {
   fee: 'Taxa de cancelamento',
   backToBuyer: 'A devolver ao comprador',
   termsFirst: 'Aguarde até os valores aparecerem.',
+  whatIsSoldOut: 'Que artigos estão esgotados?',
+  goesOffSale:
+    'Os artigos assinalados saem de venda nesta loja e o seu stock livre passa a 0, até a loja os contar ou receber.',
+  tickSoldOut: 'Assinale os artigos esgotados.',
   cancelled: 'Encomenda cancelada',
   newCodes: {
     delivery: 'Novo código de entrega',

@@ -64,6 +64,9 @@ export default {
   fee: '取消费',
   backToBuyer: '退还顾客',
   termsFirst: '请等金额显示后再操作。',
+  whatIsSoldOut: '哪些商品售罄？',
+  goesOffSale: '勾选的商品将在该门店停售，可售库存清零，门店盘点或入库后恢复。',
+  tickSoldOut: '请勾选售罄的商品。',
   cancelled: '订单已取消',
   newCodes: {
     delivery: '重发收货码',

@@ -27,7 +27,9 @@ import { offeredItems, offeredSlots } from '../services.js';
  *   note: string,
  *   photoIds: string[],
  *   payment: import('./payment.js').Payment,
- * }} PickupDraft a question that has no answer yet is undefined. `phone` is the typed text
+ *   sent?: {request: string, key: string},
+ * }} PickupDraft a question that has no answer yet is undefined. `phone` is the typed text, and `sent` the
+ *   last request with its idempotency key
  */
 
 /** A visitor's answers are taken over by a login within this time. Later, someone else may be using the device. */

@@ -64,7 +64,7 @@ export default {
   reasons: {
     no_access: 'The crew came but could not get in.',
     refused: 'The crew came but could not take it.',
-    lapsed: 'The crew did not come. You were refunded in full.',
+    lapsed: 'The crew did not come. You pay nothing, and anything you paid is refunded.',
     payment_refused: 'Payment failed.',
   },
   startAgain: 'Book again',

@@ -66,7 +66,7 @@ export default {
   reasons: {
     no_access: 'A equipa veio, mas não teve acesso.',
     refused: 'A equipa veio, mas não recolheu.',
-    lapsed: 'Ninguém veio. O valor foi todo devolvido.',
+    lapsed: 'A equipa não veio. Não paga nada, e o que pagou é reembolsado.',
     payment_refused: 'O pagamento falhou.',
   },
   startAgain: 'Marcar de novo',

@@ -1,5 +1,5 @@
 /// The third step: the summary and the payment. One tap holds the slot and books it.
-import { ApiError, requestWithRetry } from '../../../shared/api.js';
+import { ApiError, newIdempotencyKey, requestWithRetry } from '../../../shared/api.js';
 import { redraw, html, icon, nothing, showToast } from '../../../shared/render.js';
 import { readPhone } from '../../../shared/phone.js';
 import { errorMessage } from '../../../shared/i18n.js';
@@ -48,22 +48,37 @@ export const openContactQuestion = () =>
     ? { text: texts.typePhone, field: '[type=tel]' }
     : undefined;
 
-/** @returns {Promise<import('../../../types.js').Pickup>} */
-async function hold() {
+/**
+ * Returns the same key for the same request, so that a second tap after a reload books no second pickup.
+ * @param {object} body
+ */
+function keyFor(body) {
+  const request = JSON.stringify(body);
+  if (pickupDraft().sent?.request !== request) updateDraft({ sent: { request, key: newIdempotencyKey() } });
+  return pickupDraft().sent?.key;
+}
+
+/**
+ * @param {{payment: string, maxPrice: Quote['price'], minCredit: Quote['credit']}} [confirm] books it at once
+ * @returns {Promise<import('../../../types.js').Pickup>}
+ */
+async function requestPickup(confirm) {
   const { slotId, note, photoIds, phone } = pickupDraft();
   const place = pickupPlace();
+  const body = {
+    place: place?.point,
+    address: place?.address,
+    standing: { ...standing(), note: note.trim() || undefined },
+    items: requestedItems(),
+    slotId,
+    contact: contactName().trim().slice(0, 80) || undefined,
+    phone: phone?.trim() ? await readPhone(phone) : knownPhone() || undefined,
+    photoIds,
+    confirm,
+    ...me.bodyFields,
+  };
   try {
-    return await requestWithRetry('POST', '/v1/pickups', {
-      place: place?.point,
-      address: place?.address,
-      standing: { ...standing(), note: note.trim() || undefined },
-      items: requestedItems(),
-      slotId,
-      contact: contactName().trim().slice(0, 80) || undefined,
-      phone: phone?.trim() ? await readPhone(phone) : knownPhone() || undefined,
-      photoIds,
-      ...me.bodyFields,
-    });
+    return await requestWithRetry('POST', '/v1/pickups', body, { key: keyFor(body) });
   } catch (failure) {
     if (failure instanceof ApiError && /^(slot_|item_unknown|no_crew_)/.test(failure.code)) {
       // With the new lists, the form returns to the step whose answer is no longer on offer.
@@ -76,15 +91,17 @@ async function hold() {
 }
 
 /**
- * Holds the slot and confirms it. The pickup stays held, to be confirmed on its page, if its terms are worse than the
- * ones shown, if the confirmation fails, or if an agent must first read it to the resident.
+ * Books the pickup in one request, so that leaving the page loses nothing. Only a payment online needs a second one.
+ * The pickup stays held, to be confirmed on its page, if its terms are worse than the ones shown, if the confirmation
+ * fails, or if an agent must first read it to the resident.
  * @param {Quote} shown
  */
 export async function book(shown) {
   const payment = possiblePayment(pickupDraft().payment, shown.price);
   const place = pickupPlace();
   await recordConsent();
-  const held = await hold();
+  const isAtOnce = !me.isAgent && payment !== 'provider';
+  const held = await requestPickup(isAtOnce ? { payment, maxPrice: shown.price, minCredit: shown.credit } : undefined);
   const isWorse = held.price.amount > shown.price.amount || held.credit.amount < shown.credit.amount;
   if (place && !loadStored('home')) setHome(place);
   cachePickup(held);
@@ -92,7 +109,8 @@ export async function book(shown) {
   forgetStoredDraft();
   let pickup = held;
   if (isWorse) showToast(texts.priceChanged);
-  else if (!me.isAgent)
+  // For a refused booking, this request returns the reason.
+  else if (!me.isAgent && held.state === 'held')
     pickup = await confirmPickup(held, payment).catch(failure => {
       showToast(errorMessage(failure));
       return held;

@@ -60,7 +60,7 @@ export default {
   reasons: {
     no_access: '回收员已上门，但无法进入。',
     refused: '回收员已上门，但未能回收。',
-    lapsed: '未能上门，已全额退款。',
+    lapsed: '清运队未能上门。您无需付款，已付的款项全部退回。',
     payment_refused: '支付失败。',
   },
   startAgain: '重新预约',

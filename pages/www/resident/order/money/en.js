@@ -12,6 +12,7 @@ export default {
   comesBack: 'Your refund',
   notPaid: 'No longer due',
   whyFee: 'The store has started packing, so a cancellation fee applies.',
+  whyFullPrice: 'The order is already packed, so it costs the full price.',
   free: 'You can cancel for free now.',
   keepIt: 'Keep order',
   tooLate: 'The order has ended and cannot be cancelled.',
@@ -82,7 +83,7 @@ export default {
     outside_delivery_hours: 'It was outside the delivery hours.',
     not_collected: 'The order was not collected in time.',
     recipient_unreachable: 'The courier could not reach you.',
-    recipient_refused: 'The delivery was refused, or the age check failed.',
+    recipient_refused: 'The delivery was refused.',
     wrong_address: 'The address was wrong.',
     cannot_pay: 'The order was not paid on delivery.',
     goods_damaged: 'The items were damaged on the way.',
@@ -95,6 +96,7 @@ export default {
   },
   passedOn: store => `${store} passed the order on.`,
   noOtherStore: 'No other store could take it.',
+  refusedOrUnderAge: 'The delivery was refused, or the age check failed.',
   handOverRecorded: 'The city’s staff recorded the hand-over for the courier. This does not change the price.',
   noHigherPrice: 'You will not pay more.',
   setbacks: {
@@ -102,7 +104,8 @@ export default {
     at_dropoff_undone: 'The arrival was recorded by mistake. Your order is still on its way, at the same price.',
     sent_again: 'The first delivery failed, so your order goes out again.',
   },
-  returnCosts: 'If it stays at the store, you pay the delivery fee and any goods that cannot be sold again.',
+  returnCosts: (fee, most) =>
+    `If it stays at the store, you pay ${fee ? `the delivery fee of ${fee} and ` : ''}for any goods that cannot be sold again: at most ${most} in all.`,
   returnIsFree: 'If it is not delivered, you pay nothing.',
   refundCauses: {
     goodwill: 'Goodwill',

@@ -14,6 +14,7 @@ export default {
   comesBack: 'Reembolso',
   notPaid: 'Não paga',
   whyFee: 'A loja já começou a preparar a encomenda.',
+  whyFullPrice: 'A encomenda já está preparada, por isso custa o preço total.',
   free: 'Cancelar agora é grátis.',
   keepIt: 'Manter',
   tooLate: 'A encomenda terminou e não pode ser cancelada.',
@@ -88,7 +89,7 @@ export default {
     outside_delivery_hours: 'Estava fora do horário de entregas.',
     not_collected: 'A encomenda não foi levantada a tempo.',
     recipient_unreachable: 'O estafeta não encontrou ninguém.',
-    recipient_refused: 'A entrega foi recusada, ou a idade não foi comprovada.',
+    recipient_refused: 'A entrega foi recusada.',
     wrong_address: 'A morada estava errada.',
     cannot_pay: 'A encomenda não foi paga na entrega.',
     goods_damaged: 'Os artigos danificaram-se no transporte.',
@@ -101,6 +102,7 @@ export default {
   },
   passedOn: store => `${store} passou a encomenda a outra loja.`,
   noOtherStore: 'Nenhuma outra loja a pôde aceitar.',
+  refusedOrUnderAge: 'A entrega foi recusada, ou a verificação da idade falhou.',
   handOverRecorded: 'O apoio ao cliente registou a entrega em nome do estafeta. Isto não altera o preço.',
   noHigherPrice: 'Não paga mais por isso.',
   setbacks: {
@@ -108,7 +110,8 @@ export default {
     at_dropoff_undone: 'A chegada foi registada por engano. A encomenda continua a caminho, ao mesmo preço.',
     sent_again: 'A primeira entrega falhou, por isso a encomenda volta a sair.',
   },
-  returnCosts: 'Se ficar na loja, paga a entrega e os artigos que não possam ser revendidos.',
+  returnCosts: (fee, most) =>
+    `Se ficar na loja, paga ${fee ? `a taxa de entrega de ${fee} e ` : ''}os artigos que não possam ser vendidos de novo: no máximo ${most} ao todo.`,
   returnIsFree: 'Se não for entregue, não paga nada.',
   refundCauses: {
     goodwill: 'Cortesia',

@@ -1,4 +1,5 @@
 /// Why an order changed its store, is going back, or ended without a hand-over.
+import { formatMoney } from '../../../shared/i18n.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { hasEnded, isDeliveredByStore } from '../../orders.js';
 import { storeOf } from '../../shared/order-store.js';
@@ -15,8 +16,10 @@ const textIn = (names, key = '') => names[key] ?? '';
 /**
  * Returns the reason as a sentence. A buyer's own reason, such as a changed mind, has none.
  * @param {string} [reason]
+ * @param {Order} [order] a courier reports a failed age check as a refusal
  */
-export const reasonText = reason => textIn(texts.endReasons, reason);
+export const reasonText = (reason, order) =>
+  reason === 'recipient_refused' && order?.ageRestricted ? texts.refusedOrUnderAge : textIn(texts.endReasons, reason);
 
 /** @param {string} [actor] */
 export const cancelledBy = actor => textIn(texts.cancelledBy, actor);
@@ -37,7 +40,9 @@ function passOnText(order, entries) {
 export function endReason(order, entries) {
   const passedOn = order.state === 'unfulfilled' && passOnText(order, entries);
   const actor = entries.find(({ type }) => type === 'order.cancelled')?.actor?.kind;
-  const text = passedOn ? `${passedOn} ${texts.noOtherStore}` : `${cancelledBy(actor)} ${reasonText(order.reason)}`;
+  const text = passedOn
+    ? `${passedOn} ${texts.noOtherStore}`
+    : `${cancelledBy(actor)} ${reasonText(order.reason, order)}`;
   return text.trim() ? html`<p>${text.trim()}</p>` : nothing;
 }
 
@@ -56,6 +61,10 @@ export function setbacks(order, entries) {
   return [passedOn && `${passedOn} ${texts.noHigherPrice}`, textIn(texts.setbacks, last?.reason)];
 }
 
+/** @param {Order} order */
+const returnCosts = ({ deliveryFee, total }) =>
+  texts.returnCosts(deliveryFee.amount ? formatMoney(deliveryFee) : '', formatMoney(total));
+
 /**
  * Why the bag is going back, what that costs, and whom to call.
  * @param {Order} order
@@ -67,7 +76,7 @@ export function returningPart(order, entries, courierPhone) {
   const [phone, { callCourier }] = isDeliveredByStore(order)
     ? [storeOf(order)?.phone, orderTexts.staff]
     : [courierPhone, orderTexts];
-  return html`${fault ? html`<p><b>${reasonText(reason)}</b> ${fault === 'resident' ? texts.returnCosts : texts.returnIsFree}</p>` : nothing}${
+  return html`${fault ? html`<p><b>${reasonText(reason, order)}</b> ${fault === 'resident' ? returnCosts(order) : texts.returnIsFree}</p>` : nothing}${
     phone ? html`<a class="button" href="tel:${phone}">${icon('call')}${callCourier}</a>` : nothing
   }`;
 }

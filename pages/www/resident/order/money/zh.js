@@ -11,6 +11,7 @@ export default {
   comesBack: '退款金额',
   notPaid: '无需支付',
   whyFee: '门店已开始备货，取消需要收费。',
+  whyFullPrice: '订单已备好，取消需支付全款。',
   free: '现在取消不收取费用。',
   keepIt: '暂不取消',
   tooLate: '订单已结束，无法取消。',
@@ -79,7 +80,7 @@ export default {
     outside_delivery_hours: '当时不在配送时段内。',
     not_collected: '超过自提时间，无人取货。',
     recipient_unreachable: '骑手到达后未能联系上收货人。',
-    recipient_refused: '收货人拒收，或未通过年龄核验。',
+    recipient_refused: '订单已被拒收。',
     wrong_address: '收货地址有误。',
     cannot_pay: '收货时未能完成付款。',
     goods_damaged: '商品在配送途中损坏。',
@@ -92,6 +93,7 @@ export default {
   },
   passedOn: (/** @type {string} */ store) => `${store}转出了订单。`,
   noOtherStore: '没有其他门店能接单。',
+  refusedOrUnderAge: '订单被拒收，或年龄核验未通过。',
   handOverRecorded: '客服已代骑手登记送达，订单金额不受影响。',
   noHigherPrice: '您不会多付钱。',
   setbacks: {
@@ -99,7 +101,8 @@ export default {
     at_dropoff_undone: '“已到达”是误操作，商品还在路上，金额不变。',
     sent_again: '第一次配送未成功，将为您再送一次。',
   },
-  returnCosts: '如最终退回门店，您需承担配送费和无法再售的商品。',
+  returnCosts: (/** @type {string} */ fee, /** @type {string} */ most) =>
+    `如果订单不再送出，您需承担${fee ? `配送费 ${fee} 和` : ''}无法再次销售的商品费用，合计最多 ${most}。`,
   returnIsFree: '如最终未送达，您无需付款。',
   refundCauses: {
     goodwill: '善意补偿',

@@ -75,7 +75,9 @@ class CorrectionsIT extends MoneyJourney {
                 .isEqualTo(503);
         stopResponds(orderId, "{\"outcome\": \"stopped\", \"deliveryId\": \"" + deliveryId + "\"}");
 
-        assertThat(passOn(orderId).status()).isEqualTo(204);
+        var soldOut = Map.of("reason", "item_sold_out", "lines", List.of(1));
+        assertThat(api.as(store).post("/v1/orders/" + orderId + "/pass-on", soldOut).status()).isEqualTo(204);
+        assertThat(published.await("order.passed_on.v1", orderId).at("/data/soldOutLines")).hasToString("[1]");
         assertThat(passOn(orderId).status()).as("a second tap").isEqualTo(204);
         sendDeliveryEvent("delivery.cancelled.v1", deliveryId, orderId, Map.of("reason", "passed_on"));
         settled(orderId, "delivery.cancelled");

@@ -366,10 +366,11 @@ class OrderJourneyIT extends Journey {
     void releasesThePaymentWhenTheStoreCancels() {
         UUID orderId = ready(delivery());
         ApiResponse cancelled =
-                api.as(store).post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "item_sold_out"));
+                api.as(store).post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "item_sold_out", "lines", List.of(2, 2)));
 
         awaitField(orderId, "/payment/status", "released");
 
+        assertThat(published.await("order.cancelled.v1", orderId).at("/data/soldOutLines")).hasToString("[2]");
         assertThat(cancelled.json().at("/fault").asString()).isEqualTo("store");
     }
 

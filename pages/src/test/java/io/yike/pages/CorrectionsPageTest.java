@@ -40,11 +40,15 @@ class CorrectionsPageTest extends PageTest {
         press(page, "取消订单");
         page.locator("dialog").getByText("商品售罄").click();
         assertThat(page.locator("dialog")).containsText("顾客无需付款");
+        assertThat(page.locator("dialog")).containsText("将停售");
+        assertThat(page.locator("dialog button.hot")).isDisabled();
+        page.locator("dialog").getByLabel("鸡蛋 10 枚").check();
         assertThat(Browsers.obstacles(page)).isEmpty();
+        screenshot(page, "cancel-sold-out");
         press(page, "转给其他门店");
 
         assertThat(page.getByText("备货完成")).hasCount(0);
-        assertThat(sent).containsExactly(Map.of("reason", "item_sold_out"));
+        assertThat(sent).containsExactly(Map.of("reason", "item_sold_out", "lines", List.of(2)));
     }
 
     @Test

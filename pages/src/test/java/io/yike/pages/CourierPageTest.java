@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
@@ -35,9 +36,9 @@ class CourierPageTest extends PageTest {
         assertThat(page.getByText("暂无订单")).isVisible();
 
         platform.courier.offer();
-        assertThat(page.locator(".quarter")).containsText("¥8.50");
-        assertThat(page.locator(".quarter")).containsText("2.6 公斤 · 需冷藏");
-        assertThat(page.getByRole(AriaRole.TIMER)).containsText("秒内接单");
+        assertThat(page.locator(".offer")).containsText("¥8.50");
+        assertThat(page.locator(".offer")).containsText("2.6 公斤 · 需冷藏");
+        assertThat(page.getByRole(AriaRole.TIMER)).containsText("秒");
         press(page, "接单");
         assertThat(page.getByText("电话")).hasAttribute("href", "tel:" + platform.store.phone);
         press(page, "我已到店");
@@ -46,9 +47,43 @@ class CourierPageTest extends PageTest {
         press(page, "我已到达");
         type(page, FakeCourier.RECIPIENT_CODE);
 
-        assertThat(page.getByText("暂无订单")).isVisible();
+        assertThat(page.locator(".closing")).containsText("¥8.50本单收入，确认后入账");
         // A step that can be undone is sent after a delay.
         assertActionsSent("arrive-at-pickup", "pick-up", "arrive-at-dropoff", "hand-over");
+        assertThat(page.locator("h1")).containsText("已送达#12 · 宁海路 88 号");
+        press(page, "完成");
+        assertThat(page.getByText("暂无订单")).isVisible();
+    }
+
+    /// The bag has long been ready, which does not make a courier late who has just accepted.
+    @Test
+    void namesTheStreetOfAnOfferAndNeverShowsAnEmptyTripOnASlowLine() {
+        platform.courier.fields.put("readyAt", Instant.now().minusSeconds(600).toString());
+        platform.courier.isUnpaid = true;
+        platform.courier.assignDelivery("");
+        platform.courier.offer();
+        var map = new FakeMap();
+        map.street("street", "宁海路", 31_229_000, 121_472_000, 1400, 1700, 0, 4400, 2000, 0);
+        Page page = browsers.open("about:blank", 390, "zh-CN");
+        // The page's routes do not see the requests of a service worker.
+        page.addInitScript("delete Navigator.prototype.serviceWorker");
+        map.serve(page);
+        page.navigate(platform.uri() + "/courier/?at=31.229,121.472");
+        assertThat(page.locator(".offer li b")).containsText(new String[] {"宁海路"});
+        assertThat(page.locator(".offer")).containsText("到店即可取货");
+        assertThat(page.locator(".offer .pinned")).hasCount(3);
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        screenshot(page, "courier-offer");
+        page.evaluate("""
+                () => new MutationObserver(() => { globalThis.wasIdle ||= document.body.innerText.includes('暂无订单'); })
+                  .observe(document.body, { childList: true, subtree: true })""");
+
+        platform.delay = Duration.ofMillis(400);
+        press(page, "接单");
+
+        assertThat(page.locator("main .head")).containsText("#12");
+        assertThat(page.getByRole(AriaRole.TIMER)).hasText(Pattern.compile("^\\s*[23]\\s*分钟\\s*$"));
+        assertThat(page.evaluate("Boolean(globalThis.wasIdle)")).isEqualTo(false);
     }
 
     @Test
@@ -91,7 +126,7 @@ class CourierPageTest extends PageTest {
                   document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
                 }""");
 
-        assertThat(page.getByText("暂无订单")).isVisible();
+        assertThat(page.locator(".closing")).isVisible();
         assertActionsSent("pick-up", "arrive-at-dropoff", "hand-over");
     }
 
@@ -133,8 +168,11 @@ class CourierPageTest extends PageTest {
         assertThat(page.locator(".bar .chip")).containsText("2 条待同步");
         page.reload();
         assertThat(page.locator(".bar .chip")).containsText("2 条待同步");
+        assertThat(page.locator(".closing")).containsText("已保存在手机上");
+        screenshot(page, "courier-closing-offline");
         platform.isDisconnected = false;
 
+        assertThat(page.locator("h1")).containsText("已送达");
         assertThat(page.locator(".bar .chip")).containsText("已同步");
         assertThat(platform.courier.actions).containsExactly("arrive-at-dropoff", "hand-over");
     }
@@ -145,11 +183,12 @@ class CourierPageTest extends PageTest {
         platform.courier.assignDelivery("at_pickup");
         Page page = openCourierApp();
         assertThat(page.getByText("骑手取货码")).isVisible();
+        page.waitForCondition(() -> (boolean) page.evaluate("[...document.styleSheets].some(each => each.href?.endsWith('closing.css'))"));
         platform.isDisconnected = true;
         type(page, "000000");
         press(page, "我已到达");
         type(page, FakeCourier.RECIPIENT_CODE);
-        assertThat(page.getByText("暂无订单")).isVisible();
+        assertThat(page.locator("h1")).containsText("已交付");
         platform.isDisconnected = false;
 
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("码错误");
@@ -290,8 +329,11 @@ class CourierPageTest extends PageTest {
         Page page = openCourierApp();
         press(page, "打开格口");
         press(page, "已放入格口");
-        assertThat(page.getByText("暂无订单")).isVisible();
+        assertThat(page.locator(".closing")).isVisible();
         assertActionsSent("open-cell", "hand-over");
+
+        platform.courier.offer();
+        assertThat(page.locator(".offer")).isVisible();
     }
 
     @Test

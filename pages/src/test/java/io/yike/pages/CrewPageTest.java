@@ -54,8 +54,13 @@ class CrewPageTest extends PageTest {
         assertThat(platform.requests).doesNotContain(FINISH);
         press(page, "Yes, it is right");
 
-        assertThat(page.getByText("Last stop: 580 kg")).isVisible();
+        assertThat(page.locator(".last-stop")).containsText("Last stop: 580 kgRibeira quay");
         press(page, "Correct");
+        page.getByLabel("Weight (kg)").fill("5800");
+        page.keyboard().press("Enter");
+        assertThat(page.locator("dialog")).containsText("Is 5,800 kg right? Between 11 and 112 kg");
+        screenshot(page, "crew-correction-queried");
+        press(page, "Change the weight");
         page.getByLabel("Weight (kg)").fill("58");
         page.keyboard().press("Enter");
         assertThat(api.received("POST /v1/stops/one/corrections"))

@@ -215,6 +215,7 @@ final class FakeCourier {
         offer.put("addedSeconds", 360);
         offer.put("pickupEta", in(3));
         offer.put("dropoffEta", in(9));
+        offer.put("offeredAt", clock.instant().minusSeconds(10).toString());
         offer.put("expiresAt", clock.instant().plusSeconds(20).toString());
         if (isKeptOpen) {
             offer.put("keptOpen", true);

@@ -119,6 +119,20 @@ class OrderTrackingPageTest extends PageTest {
     }
 
     @Test
+    void stopsAskingForThePositionOfABagThatIsNoLongerOnItsWay() {
+        order.putAll(Map.of("state", "ready", "delivery", Map.of("deliveryId", ID, "state", "picked_up")));
+        String position = "GET " + PATH + "/courier-position";
+        platform.stubs.put(position, _ -> Reply.problem(409, "not_on_the_way"));
+        Page phone = openOrder();
+        phone.waitForCondition(() -> platform.requests.contains(position));
+
+        // Longer than the polling interval.
+        phone.waitForTimeout(6000);
+
+        assertThat(platform.requests).containsOnlyOnce(position);
+    }
+
+    @Test
     void saysHowLongTheLastStoreMayTakeAndCallsNothingLateMeanwhile() {
         order.putAll(Map.of("state", "offered", "storeName", "晨篱便利", "placedAt", in(Duration.ofMinutes(-9))));
         order.putAll(Map.of("offerExpiresAt", in(Duration.ofMinutes(1)), "expectedAt", in(Duration.ofMinutes(-2))));

@@ -110,6 +110,22 @@ class PayingPageTest extends PageTest {
     }
 
     @Test
+    void namesAllDatesAndDepositsOfASeries() {
+        api.stub("GET /v1/resources/hall", "{'resourceId': 'hall', 'kind': 'room', 'name': 'Kitchen', 'units': []}");
+        api.stub("GET " + BOOKING, booking("").replace("'facilityId'", "'seriesId': 's1', 'facilityId'"));
+        String date = "{'start': '%s', 'end': '%s', 'state': '%%s'}".formatted(in(3000), in(3120));
+        String held = date.formatted("held");
+        api.stub("GET /v1/booking-series/s1", "{'occurrences': [%s, %s, %s, %s]}".formatted(held, held, date.formatted("cancelled"), held));
+        api.stub("GET " + BOOKING + "/checkouts", "{'due': %s, 'until': '%s', 'ways': %s, 'items': []}".formatted(yuan(3 * 3360), in(9), WAYS));
+
+        Page page = open("/resident/pay/?booking=b1", PHONE, "en-GB");
+
+        assertThat(page.locator(".particulars")).containsText("Kitchen · 3 dates, starting");
+        assertThat(page.locator("main")).containsText("¥60.00 of deposits, ¥20.00 for each date");
+        checkAppearance(page, "pay-series");
+    }
+
+    @Test
     void paysFeeAndDepositInsideWeChatAndReturnsFromItsReceipt() {
         api.stub("GET /v1/resources/hall", "{'resourceId': 'hall', 'kind': 'room', 'name': '共享厨房', 'units': []}");
         api.stub("GET /v1/me/wechat", "{'available': true, 'openid': 'o-ana'}");

@@ -144,7 +144,8 @@ class RecyclingOfferPageTest extends PageTest {
         assertThat(request.path("items").findValuesAsString("condition")).containsExactly("working", "broken");
         assertThat(request.path("slotId").asString()).isEqualTo("soon");
         assertThat(request.path("phone").asString()).isEqualTo("+351912345678");
-        assertThat(recycling.received("POST /v1/pickups/first/confirm")).isEqualTo(json("{'payment': 'at_door'}"));
+        assertThat(request.path("confirm")).isEqualTo(json("{'payment': 'at_door', 'maxPrice': %s, 'minCredit': %s}".formatted(euros(1250), euros(5000))));
+        assertThat(platform.requests).doesNotContain("POST /v1/pickups/first/confirm");
         assertThat(phone.evaluate("localStorage.getItem('guest pickup')")).isNull();
     }
 
@@ -166,6 +167,30 @@ class RecyclingOfferPageTest extends PageTest {
         assertThat(phone.getByText("Held for you")).isVisible();
         assertThat(phone.locator(".both")).containsText("€15.00");
         assertThat(platform.requests).doesNotContain("POST /v1/pickups/first/confirm");
+    }
+
+    @Test
+    void aReloadWhileAPickupIsSentBooksNoSecondOne() {
+        offerPickups();
+        Page phone = browsers.open(
+                platform.uri() + "/resident/away/?lat=41.15&lng=-8.61&address=Cedofeita&item=sofa#/fetch",
+                390,
+                "en-GB");
+        press(phone, "Next");
+        phone.getByText("On the street").click();
+        phone.locator(".slot-times .pick").click();
+        press(phone, "Next");
+        platform.stubs.put("POST /v1/pickups", _ -> Reply.problem(503, "unavailable"));
+        press(phone, "Book pickup");
+        phone.waitForCondition(() -> platform.requests.contains("POST /v1/pickups"));
+        phone.navigate(platform.uri() + "/icon.svg");
+        recycling.stub("POST /v1/pickups", pickup("booked", 1250));
+
+        phone.goBack();
+        press(phone, "Book pickup");
+
+        assertThat(phone.locator("main")).containsText("Booked");
+        assertThat(platform.idempotentRequests).containsOnlyOnce("POST /v1/pickups");
     }
 
     @Test
@@ -255,8 +280,7 @@ class RecyclingOfferPageTest extends PageTest {
                 FakeRecycling.slot("soon", Duration.ofMinutes(14)),
                 FakeRecycling.slot("night", Duration.ofHours(9)));
         recycling.stub("POST /v1/pickup-quotes", "{'carrying': %s, %s}".formatted(euros(0), priced(1250)));
-        recycling.stub("POST /v1/pickups", pickup("held", 1250));
-        recycling.stub("POST /v1/pickups/first/confirm", pickup("booked", 1250));
+        recycling.stub("POST /v1/pickups", pickup("booked", 1250));
     }
 
     private static String pickup(String state, int cents) {

@@ -11,6 +11,7 @@ import com.microsoft.playwright.Page;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -177,6 +178,11 @@ class ResidentChangesPageTest extends PageTest {
 
         assertThat(phone.locator("main")).containsText("vehicle broke down. If it is not delivered, you pay nothing.");
         assertThat(phone.getByText("Call courier")).hasAttribute("href", "tel:+8613800000009");
+
+        api.lists(ORDER + "/events", "{'type': 'delivery.returning', 'reason': 'recipient_refused', 'fault': 'resident'}");
+        assertThat(phone.locator("main")).containsText(Pattern.compile("was refused\\. If it stays .* at most ¥\\d"));
+        order("'state': 'ready', 'ageRestricted': true, 'delivery': {'deliveryId': 'd', 'state': 'returning'}");
+        assertThat(phone.locator("main")).containsText("or the age check failed");
     }
 
     @Test

@@ -185,12 +185,15 @@ class StatementPageTest extends PageTest {
         Page page = openCourierApp();
         page.getByText("收货码").waitFor();
         FakeCourier.RECIPIENT_CODE.chars().forEach(digit -> press(page, Character.toString(digit)));
-        assertThat(page.getByText("暂无订单")).isVisible();
+        assertThat(page.locator("h1")).containsText("已送达");
 
         Map<String, Integer> amounts = Map.of("delivery_fee", 300, "payment_held", -2247);
         ledger.account(COURIER, -1947, 2247);
         ledger.statement(COURIER, 0, 1, amounts, List.of(ledger.line(FakeCourier.ORDER, "completion", amounts)));
-        assertThat(page.locator(".toast")).hasText("已送达，+¥3.00");
+        assertThat(page.locator(".closing .digits")).hasText("+¥3.00");
+        assertThat(page.locator(".closing .cost")).hasText(new String[] {"¥3.00", "¥22.47"});
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        screenshot(page, "courier-closing");
         page.getByText("今日 ¥3.00").click();
 
         assertThat(page.locator(".banner .cost")).hasText("¥3.00");

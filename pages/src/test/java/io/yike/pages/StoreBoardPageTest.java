@@ -43,6 +43,20 @@ class StoreBoardPageTest extends PageTest {
     }
 
     @Test
+    void countsNoOrdersBeforeTheyHaveLoaded() {
+        String offers = "GET /v1/stores/" + FakeStore.ID + "/offers";
+        platform.handlers.put(offers, _ -> Reply.problem(503, "unavailable"));
+        platform.store.offer(LONG);
+        Page page = openStoreApp();
+        assertThat(page.locator(".board h2")).hasText(new String[] {"新订单", "备货中", "待取货"});
+        assertThat(page.locator(".board .empty")).hasCount(0);
+
+        platform.handlers.remove(offers);
+
+        assertThat(page.locator(".board h2")).hasText(new String[] {"新订单 · 1", "备货中 · 0", "待取货 · 0"});
+    }
+
+    @Test
     void handsAnOrderOverByItsCodeAfterTheAgeCheck() {
         packed().put("fulfilment", "pickup");
         Map<String, Object> offer = packed();

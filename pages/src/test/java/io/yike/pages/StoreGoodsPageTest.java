@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static io.yike.pages.FakeStore.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.HashMap;
 import java.util.List;
@@ -90,6 +91,21 @@ class StoreGoodsPageTest extends PageTest {
         press(page, "确认拒单");
 
         assertThat(next()).containsEntry("reason", "item_sold_out").containsEntry("lines", List.of(2));
+    }
+
+    @Test
+    void aCountAsksOnlyForTheQuantity() {
+        Page page = store("#/stock");
+        assertThat(page.locator(".stock tbody tr").nth(1)).isInViewport();
+        screenshot(page, "stock-phone");
+
+        page.locator(".stock tbody").getByText("盘点", new Locator.GetByTextOptions().setExact(true)).first().click();
+        assertThat(page.locator("dialog input")).hasCount(1);
+        page.locator("dialog input").fill("37");
+        checkAppearance(page, "count");
+        press(page, "保存");
+
+        assertThat(page.locator(".stock tbody tr").first()).containsText("37");
     }
 
     @Test

@@ -140,6 +140,7 @@ class CrewNoticesIT extends WithBookedPickups {
         assertThat(route(crewId).at("/stops/0/maxLikelyGrams").asLong()).isEqualTo(24_000);
 
         twice(stop + "/finish", with(ALL, "weightGrams", 9000));
+        assertThat(route(crewId).at("/lastStop/maxLikelyGrams").asLong()).isEqualTo(24_000);
         twice(crewPath() + "/shift/suspend", Map.of("reason", "Flat tyre"));
         twice("/v1/crews/" + other + "/shift/start", Map.of());
         ok(city.operator().post(crewPath() + "/transfer-load", Map.of("toCrewId", other)));

@@ -12,6 +12,7 @@ import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -300,6 +302,23 @@ class StockLeavesIT {
 
         awaitStock("milk", "0/0/0");
         assertThat(missing()).containsExactly("milk");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order.cancelled.v1", "order.passed_on.v1"})
+    void anOrderThatIsGivenUpForOneLineLeavesItsOtherGoodsOnSale(String type) {
+        String order = pos.post(offerOfMilkAndBuns(false) + "/accept").text("/orderId");
+        Map<String, Object> data = new HashMap<>(
+                type.equals("order.cancelled.v1")
+                        ? Map.of("from", "accepted", "fault", "store", "fee", StoreFixtures.money(0), "refunded", StoreFixtures.money(0), "cancelledAt", tick())
+                        : Map.of("storeId", store, "routeUntil", tick().plusSeconds(300), "at", tick()));
+        data.putAll(Map.of("orderId", order, "reason", "item_sold_out", "soldOutLines", List.of(1)));
+
+        city.sendEvent(type, UUID.fromString(order), 7, data);
+
+        awaitStock("milk", "0/0/0");
+        assertThat(missing()).containsExactly("milk");
+        assertThat(city.item(store, "bun").path("available").asInt()).isEqualTo(10);
     }
 
     /// The acceptance has the earlier time, but commits later. The platform's stock invariant must allow for that.

@@ -41,6 +41,12 @@ record OneClickLogin(URI gateway, DemoCity city, Player player) implements HttpH
     }
 
     private void logIn(HttpExchange exchange) throws IOException, InterruptedException {
+        // The tour reads the status, so that it can retry a failed login.
+        var origin = String.valueOf(exchange.getRequestHeaders().getFirst("Origin"));
+        if (origin.matches("http://demo\\.localhost(:\\d+)?")) {
+            exchange.getResponseHeaders().set("Access-Control-Allow-Origin", origin);
+            exchange.getResponseHeaders().set("Access-Control-Allow-Credentials", "true");
+        }
         String cookie;
         try {
             cookie = BrowserSession.openWithRetry(gateway, player.login()).cookie();

@@ -41,6 +41,7 @@ import io.yike.order.ordering.domain.OrderRefusal;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.OrderState.Cancelled;
 import io.yike.order.ordering.domain.OrderStatus;
+import io.yike.order.ordering.domain.SoldOutLines;
 import io.yike.order.tracking.OrderVisibility;
 import io.yike.order.tracking.OrderVisibility.Visibility;
 import io.yike.order.wire.ChainStores;
@@ -268,13 +269,14 @@ class OrderController implements OrdersApi {
         if (feeAtMost != null && !feeAtMost.currency().equals(existing.total().currency())) {
             throw Wire.refused("currency_mismatch", "The order is paid in another currency", "feeAtMost.currency");
         }
+        var soldOut = SoldOutLines.of(cancelReason, request.getLines());
         return idempotency.once(
                 "cancelOrder",
                 idempotencyKey,
                 List.of(orderId, request),
                 CancellationJson.class,
                 () -> switch (cancelOrder
-                        .cancel(orderId, cancelReason, fault, actor, feeAtMost)
+                        .cancel(orderId, cancelReason, fault, actor, feeAtMost, soldOut)
                         .orElseThrow()) {
                     case Decision.Changed changed ->
                         ResponseEntity.ok(cancellation(orderId, changed.order().state()));

@@ -19,6 +19,7 @@ import io.yike.order.ordering.domain.DeliveryStop;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderRefusal;
 import io.yike.order.ordering.domain.PassingOn;
+import io.yike.order.ordering.domain.SoldOutLines;
 import io.yike.order.quoting.domain.Fulfilment;
 import java.time.Clock;
 import java.time.Duration;
@@ -64,8 +65,9 @@ class PassOnController implements PassingOnApi {
         caller.require(Role.STORE);
         CancelReason reason =
                 WireValues.constant(CancelReason.class, request.getReason().getValue());
-        Decision decision = Objects.requireNonNull(
-                        transactions.execute(_ -> changeOrder.change(orderId, order -> decide(order, caller, reason))))
+        var soldOut = SoldOutLines.of(reason, request.getLines());
+        Decision decision = Objects.requireNonNull(transactions.execute(
+                        _ -> changeOrder.change(orderId, order -> soldOut.addTo(decide(order, caller, reason)))))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
         if (decision instanceof Decision.Forbidden(OrderRefusal refusal)) {
             throw Decisions.problem(refusal);

@@ -130,7 +130,8 @@ final class Announcements {
                                 passed.storeId(),
                                 WireValues.wireValue(passed.reason()),
                                 passed.routeUntil(),
-                                passed.at()));
+                                passed.at())
+                                .soldOutLines(passed.soldOutLines().isEmpty() ? null : passed.soldOutLines()));
             case OrderEvent.LockerChoiceWanted wanted ->
                 new Payload(
                         OrderLockerChoiceWanted.TYPE,
@@ -307,7 +308,8 @@ final class Announcements {
                         money(ending.refund()),
                         cancelled.at())
                 .actor(as(OrderCancelled.Actor.class, cancelled.actor().kind()))
-                .storeId(cancelled.storeId());
+                .storeId(cancelled.storeId())
+                .soldOutLines(cancelled.soldOutLines().isEmpty() ? null : cancelled.soldOutLines());
     }
 
     /// Returns the status that consumers saw last. A counter order is `accepted` before its store reports the

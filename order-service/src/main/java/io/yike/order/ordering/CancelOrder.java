@@ -11,6 +11,7 @@ import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderRefusal;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.OrderStatus;
+import io.yike.order.ordering.domain.SoldOutLines;
 import io.yike.order.quoting.BuyerTerms;
 import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.order.quoting.domain.Fulfilment;
@@ -48,24 +49,32 @@ public class CancelOrder {
     /// @throws io.yike.kit.problem.ServiceUnavailable if the delivery cannot be stopped now
     public Optional<Decision> cancel(
             UUID orderId, CancelReason reason, Fault fault, Actor actor, @Nullable Money feeAtMost) {
-        return changeOrder.change(orderId, order -> {
-            CancelTerms agreedTerms = termsFor(order);
-            Instant now = clock.instant();
-            Decision decision = order.cancel(reason, fault, actor, agreedTerms, feeAtMost, now);
-            if (!(decision instanceof Decision.Changed) || !hasDelivery(order)) {
-                return decision;
-            }
-            CancelQuote.Possible inTransit = agreedTerms.inTransit(order, fault, now);
-            boolean recall = feeAtMost == null || !inTransit.fee().isGreaterThan(feeAtMost);
-            return switch (deliveries.stop(orderId, OrderStatus.CANCELLED, recall ? inTransit.fault() : null)) {
-                case DeliveryStop.Stopped _ -> decision;
-                case DeliveryStop.Returning returning ->
-                    order.with(order.delivery().after(returning))
-                            .cancel(reason, fault, actor, agreedTerms, feeAtMost, now);
-                case DeliveryStop.InTransit _ -> new Decision.Forbidden(OrderRefusal.TERMS_CHANGED);
-                case DeliveryStop.Ended _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
-            };
-        });
+        return cancel(orderId, reason, fault, actor, feeAtMost, SoldOutLines.UNNAMED);
+    }
+
+    /// Cancels an order likewise, and names the lines that are sold out.
+    public Optional<Decision> cancel(
+            UUID orderId, CancelReason reason, Fault fault, Actor actor, @Nullable Money feeAtMost, SoldOutLines lines) {
+        return changeOrder.change(orderId, order -> lines.addTo(decide(order, reason, fault, actor, feeAtMost)));
+    }
+
+    private Decision decide(Order order, CancelReason reason, Fault fault, Actor actor, @Nullable Money feeAtMost) {
+        CancelTerms agreedTerms = termsFor(order);
+        Instant now = clock.instant();
+        Decision decision = order.cancel(reason, fault, actor, agreedTerms, feeAtMost, now);
+        if (!(decision instanceof Decision.Changed) || !hasDelivery(order)) {
+            return decision;
+        }
+        CancelQuote.Possible inTransit = agreedTerms.inTransit(order, fault, now);
+        boolean recall = feeAtMost == null || !inTransit.fee().isGreaterThan(feeAtMost);
+        return switch (deliveries.stop(order.id(), OrderStatus.CANCELLED, recall ? inTransit.fault() : null)) {
+            case DeliveryStop.Stopped _ -> decision;
+            case DeliveryStop.Returning returning ->
+                order.with(order.delivery().after(returning))
+                        .cancel(reason, fault, actor, agreedTerms, feeAtMost, now);
+            case DeliveryStop.InTransit _ -> new Decision.Forbidden(OrderRefusal.TERMS_CHANGED);
+            case DeliveryStop.Ended _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
+        };
     }
 
     /// Ends an order whose store or courier has timed out, unless its bag has left the store after all.

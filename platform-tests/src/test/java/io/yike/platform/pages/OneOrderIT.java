@@ -65,6 +65,7 @@ class OneOrderIT {
         courier.locator("main label").getByText("Collected").click();
         type(courier, doorCode);
         assertThat(courier.locator(".chip")).containsText("2 to sync");
+        assertThat(courier.locator(".closing")).containsText("Saved on this phone");
         courier.context().setOffline(false);
 
         assertThat(buyer.locator("main")).containsText("Delivered");

@@ -390,6 +390,18 @@ public class Jobs {
                 .getFirst();
     }
 
+    public Map<UUID, CollectionJob> find(List<UUID> jobIds) {
+        if (jobIds.isEmpty()) {
+            return Map.of();
+        }
+        return withLoads(jdbc.sql("SELECT * FROM collection_job WHERE job_id = ANY (:ids)")
+                        .param("ids", jobIds.toArray(UUID[]::new))
+                        .query(Row.to(Jobs::job))
+                        .list())
+                .stream()
+                .collect(Collectors.toMap(CollectionJob::id, job -> job));
+    }
+
     /// Lists the matching rows, newest first.
     public List<CollectionJob> list(@Nullable JobState state, @Nullable Cursor after, int limit) {
         return withLoads(jdbc.sql("""

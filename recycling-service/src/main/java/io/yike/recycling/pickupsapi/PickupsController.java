@@ -3,6 +3,7 @@ package io.yike.recycling.pickupsapi;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.api.PickupsApi;
+import io.yike.contracts.recycling.model.AgreedPickupTermsJson;
 import io.yike.contracts.recycling.model.CancelTermsJson;
 import io.yike.contracts.recycling.model.NewPickupItemJson;
 import io.yike.contracts.recycling.model.NewPickupJson;
@@ -193,9 +194,24 @@ class PickupsController implements PickupsApi {
                     PickupWire.itemLocation(request.getStanding()),
                     PickupWire.requestedItems(request.getItems()),
                     request.getSlotId())));
+            var terms = request.getConfirm();
             return ResponseEntity.created(URI.create("/v1/pickups/" + held.id()))
-                    .body(views.json(held));
+                    .body(views.json(terms == null ? held : bookIfAgreed(held, terms, caller)));
         });
+    }
+
+    /// Returns the booked pickup, or the held one if it cannot be booked on these terms.
+    private Pickup bookIfAgreed(Pickup held, AgreedPickupTermsJson terms, Caller caller) {
+        Money maxPrice = PickupWire.amount(terms.getMaxPrice(), settings.currency(), "confirm.maxPrice");
+        Money minCredit = PickupWire.amount(terms.getMinCredit(), settings.currency(), "confirm.minCredit");
+        Payment payment = WireValues.constant(Payment.class, terms.getPayment().getValue());
+        boolean mayPay = payment == Payment.AT_DOOR || caller.is(Role.RESIDENT, held.residentId());
+        if (!mayPay || maxPrice.isLessThan(held.price()) || held.credit().isLessThan(minCredit)) {
+            return held;
+        }
+        return confirmPickup.confirm(held.id(), payment, null, false) instanceof PickupAnswer.Granted(Pickup booked)
+                ? booked
+                : held;
     }
 
     /// Returns the named resident if the caller may act for them, or else the token's only resident.

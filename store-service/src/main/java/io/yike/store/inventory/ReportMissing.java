@@ -83,6 +83,15 @@ public class ReportMissing {
         }
     }
 
+    /// Handles a report that an order's goods are sold out, which may name some of them.
+    public void soldOutAmong(UUID storeId, Collection<String> ordered, Collection<String> named, Instant now) {
+        if (named.isEmpty()) {
+            unspecifiedSoldOut(storeId, ordered, now);
+        } else {
+            soldOut(storeId, named, now);
+        }
+    }
+
     private Item marked(Item item, Instant now) {
         if (!item.isUncounted()) {
             return item.missing(now, now);

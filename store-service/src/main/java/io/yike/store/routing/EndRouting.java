@@ -103,16 +103,17 @@ public class EndRouting {
 
     /// Releases the stock of an order that order-service reports as cancelled or unfulfilled.
     ///
+    /// @param soldOutLines empty if no line was named
     /// @param unmet whether the order counts as unmet demand
-    public EndOutcome release(UUID orderId, String reason, boolean unmet) {
-        return end(orderId, reason, unmet ? UnmetReason.ROUTING_TIMEOUT : null, null);
+    public EndOutcome release(UUID orderId, String reason, List<Integer> soldOutLines, boolean unmet) {
+        return end(orderId, new Cause(reason, soldOutLines), unmet ? UnmetReason.ROUTING_TIMEOUT : null, null);
     }
 
     /// Ends an order whose goods were packed but not handed over. They leave the stock, and the store restocks those
     /// that it can sell again.
     public EndOutcome writeOff(UUID orderId, String reason, Instant at) {
-        return end(
-                orderId, reason, reason.equals(wireValue(UnmetReason.NO_COURIER)) ? UnmetReason.NO_COURIER : null, at);
+        UnmetReason unmet = reason.equals(wireValue(UnmetReason.NO_COURIER)) ? UnmetReason.NO_COURIER : null;
+        return end(orderId, new Cause(reason, List.of()), unmet, at);
     }
 
     /// Records that a courier picked up the bag, and deducts its goods from the stock.
@@ -176,17 +177,19 @@ public class EndRouting {
                 : endedAt;
     }
 
-    private EndOutcome end(UUID orderId, String reason, @Nullable UnmetReason unmet, @Nullable Instant leftAt) {
+    private record Cause(String reason, List<Integer> soldOutLines) {}
+
+    private EndOutcome end(UUID orderId, Cause cause, @Nullable UnmetReason unmet, @Nullable Instant leftAt) {
         Routing routing = routings.lock(orderId).orElse(null);
         if (routing == null) {
             return outcomeForUnknownOrder(orderId);
         }
         Instant now = clock.instant();
         return switch (routing.state()) {
-            case AwaitingPayment _, Seeking _, Scheduled _ -> end(routing, null, reason, unmet, leftAt, now);
-            case Offering offering -> end(routing, offering.offerId(), reason, unmet, leftAt, now);
-            case Accepted accepted -> end(routing, accepted.offerId(), reason, unmet, leftAt, now);
-            case Ready ready -> end(routing, ready.offerId(), reason, unmet, leftAt, now);
+            case AwaitingPayment _, Seeking _, Scheduled _ -> end(routing, null, cause, unmet, leftAt, now);
+            case Offering offering -> end(routing, offering.offerId(), cause, unmet, leftAt, now);
+            case Accepted accepted -> end(routing, accepted.offerId(), cause, unmet, leftAt, now);
+            case Ready ready -> end(routing, ready.offerId(), cause, unmet, leftAt, now);
             case Completed _, Failed _, Released _ -> EndOutcome.REPEATED;
         };
     }
@@ -194,10 +197,11 @@ public class EndRouting {
     private EndOutcome end(
             Routing routing,
             @Nullable UUID offerId,
-            String reason,
+            Cause cause,
             @Nullable UnmetReason unmet,
             @Nullable Instant leftAt,
             Instant now) {
+        String reason = cause.reason();
         RoutedOrder order = routing.order();
         Offer offer = offerId == null ? null : routings.findOffer(offerId).orElseThrow();
         boolean leftStock = true;
@@ -221,7 +225,8 @@ public class EndRouting {
                 returnedBags.add(offer, now);
             }
             if (reason.equals(wireValue(UnmetReason.ITEM_SOLD_OUT))) {
-                missing.unspecifiedSoldOut(offer.storeId(), offer.stock().keySet(), now);
+                missing.soldOutAmong(
+                        offer.storeId(), offer.stock().keySet(), offer.skusOf(cause.soldOutLines()), now);
             }
         }
         if (unmet != null) {

@@ -60,8 +60,9 @@ public class PassOn {
 
     /// Handles an automatically accepted order that order-service has taken back from the store.
     ///
+    /// @param soldOutLines empty if no line was named
     /// @return false if the store no longer has the order
-    public boolean accepted(UUID orderId, UUID storeId, String reason, Instant routeUntil) {
+    public boolean accepted(UUID orderId, UUID storeId, String reason, List<Integer> soldOutLines, Instant routeUntil) {
         Routing routing = routings.lock(orderId).orElse(null);
         // The store may have marked the bag as ready before this event arrived.
         UUID offerId = routing == null
@@ -82,7 +83,7 @@ public class PassOn {
             returnedBags.add(offer, now);
         }
         if (reason.equals(wireValue(DeclineReason.ITEM_SOLD_OUT))) {
-            missing.unspecifiedSoldOut(storeId, offer.stock().keySet(), now);
+            missing.soldOutAmong(storeId, offer.stock().keySet(), offer.skusOf(soldOutLines), now);
         }
         return true;
     }

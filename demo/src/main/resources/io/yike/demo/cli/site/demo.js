@@ -28,13 +28,16 @@ export async function operate(path, parameters = {}) {
 
 export const gatewayPort = new URL(demo.gateway).port;
 
-/** Resolves to false if the check fails or takes too long. */
-export const passes = check =>
-  Promise.race([check.catch(() => false), new Promise(done => setTimeout(done, CHECK_TIMEOUT_MS, false))]);
-
 /** Whether the browser can connect to a host name and port. Some systems do not resolve `*.localhost`. */
-export const isReachable = (host, port = location.port) =>
-  passes(fetch(`http://${host}:${port}/icon.svg`, { mode: 'no-cors', cache: 'no-store' }).then(() => true));
+export const canConnect = (host, port = location.port) =>
+  fetch(`http://${host}:${port}/icon.svg`, { mode: 'no-cors', cache: 'no-store' }).then(
+    () => true,
+    () => false,
+  );
+
+/** Like `canConnect`, for a page that cannot wait for a slow answer. */
+export const isReachable = host =>
+  Promise.race([canConnect(host), new Promise(done => setTimeout(done, CHECK_TIMEOUT_MS, false))]);
 
 /** The link that logs in as a person. A browser keeps one session per host name. */
 export const loginLink = (person, host, query = '') =>

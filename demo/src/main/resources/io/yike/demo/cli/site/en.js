@@ -50,6 +50,7 @@ export default {
     ACCEPT_ORDER: 'The store’s offer was about to expire, so the tour accepted it for you.',
     ACCEPT_DELIVERY: 'The courier’s offer was about to expire, so the tour accepted it for you.',
   },
+  stillLoading: 'The apps are still loading.',
   problems: {
     names: () => 'This browser cannot open names such as demo.localhost, so the apps are not shown.',
     port: port =>

@@ -51,6 +51,7 @@ export default {
     ACCEPT_ORDER: 'A proposta à loja ia expirar, por isso a visita aceitou-a por si.',
     ACCEPT_DELIVERY: 'A proposta ao estafeta ia expirar, por isso a visita aceitou-a por si.',
   },
+  stillLoading: 'As aplicações ainda estão a carregar.',
   problems: {
     names: () => 'Este navegador não abre nomes como demo.localhost, por isso as aplicações não são mostradas.',
     port: port =>

@@ -200,6 +200,7 @@ function page() {
   return html`${guide(step)}
     <main data-devices=${tour.people.map(person => person.device).join(' ')}>
       ${frames.problem ? note(`${texts.problems[frames.problem](gatewayPort)} ${words.stillPlays}`) : nothing}
+      ${frames.isSlow ? note(`${texts.stillLoading} ${words.stillPlays}`) : nothing}
       ${state.failure ? note(texts.failed(state.failure), 'hot') : nothing}
       <ol class="headings">
         ${tour.people.map((person, at) => heading(person, at, step))}
@@ -228,9 +229,7 @@ if (await moveToTourHost()) {
   const leave = () => navigator.sendBeacon(`/tour/${tourName}/leave`);
   addEventListener('pagehide', leave);
   document.addEventListener('visibilitychange', () => document.hidden && leave());
-  logInFrames(tour.people.filter(person => !person.panel).map(person => person.id)).catch(() => {
-    frames.problem = 'frames';
-  });
+  logInFrames(tour.people.filter(person => !person.panel).map(person => person.id));
   await request('POST', 'open');
   poll();
 }

@@ -49,6 +49,7 @@ export default {
     ACCEPT_ORDER: '门店的接单时限快到了，导览已替您接单。',
     ACCEPT_DELIVERY: '骑手的接单时限快到了，导览已替您接单。',
   },
+  stillLoading: '应用仍在加载。',
   problems: {
     names: () => '此浏览器无法访问 demo.localhost 这类域名，因此不显示应用。',
     port: port => `无法访问端口 ${port}，因此不显示应用。如果演示在远程机器上运行，请同时转发该端口。`,

@@ -492,7 +492,7 @@ public record Order(
                 new OrderState.Cancelled(state.status(), state.findAcceptance().orElse(null), ending, at),
                 at,
                 new OrderEvent.Cancelled(
-                        at, actor, state.status(), state.findStoreId().orElse(null), ending));
+                        at, actor, state.status(), state.findStoreId().orElse(null), ending, List.of()));
     }
 
     Decision.Changed completed(Acceptance acceptance, Actor actor, @Nullable Money collected, Instant at) {

@@ -70,12 +70,10 @@ public sealed interface OrderEvent {
             Money total,
             @Nullable Money collected) implements OrderEvent {}
 
+    /// @param soldOutLines empty if no line was named
     record Cancelled(
-            Instant at,
-            Actor actor,
-            OrderStatus from,
-            @Nullable UUID storeId,
-            Ending ending) implements OrderEvent {}
+            Instant at, Actor actor, OrderStatus from, @Nullable UUID storeId, Ending ending, List<Integer> soldOutLines)
+            implements OrderEvent {}
 
     record Unfulfilled(Instant at, Actor actor, Ending ending) implements OrderEvent {}
 
@@ -108,7 +106,10 @@ public sealed interface OrderEvent {
     record Postponed(Instant at, Actor actor, Window window) implements OrderEvent {}
 
     /// The store has given up an order that it accepted automatically, and the next store is sought.
-    record PassedOn(Instant at, Actor actor, UUID storeId, CancelReason reason, Instant routeUntil)
+    ///
+    /// @param soldOutLines empty if no line was named
+    record PassedOn(
+            Instant at, Actor actor, UUID storeId, CancelReason reason, Instant routeUntil, List<Integer> soldOutLines)
             implements OrderEvent {}
 
     /// The buyer paid at the door in another way than the order said. The order now has that way.

@@ -47,7 +47,7 @@ public final class PassingOn {
                         new OrderState.Authorised(routeUntil),
                         at,
                         new OrderEvent.PassedOn(
-                                at, Actor.store(acceptance.storeId()), acceptance.storeId(), reason, routeUntil));
+                                at, Actor.store(acceptance.storeId()), acceptance.storeId(), reason, routeUntil, List.of()));
     }
 
     /// Passes on an order whose delivery was cancelled for that, by a request that then failed.

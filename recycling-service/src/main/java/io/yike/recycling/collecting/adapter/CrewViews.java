@@ -8,8 +8,11 @@ import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.collecting.Crews;
+import io.yike.recycling.collecting.Jobs;
 import io.yike.recycling.collecting.Stops;
+import io.yike.recycling.collecting.domain.CollectionJob;
 import io.yike.recycling.collecting.domain.Crew;
+import io.yike.recycling.collecting.domain.LikelyWeight;
 import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.domain.Actor;
@@ -35,6 +38,7 @@ class CrewViews {
 
     private final Crews crews;
     private final Stops stops;
+    private final Jobs jobs;
     private final Pickups pickups;
     private final Points points;
     private final RecyclingSettings settings;
@@ -44,6 +48,7 @@ class CrewViews {
     CrewViews(
             Crews crews,
             Stops stops,
+            Jobs jobs,
             Pickups pickups,
             Points points,
             RecyclingSettings settings,
@@ -51,6 +56,7 @@ class CrewViews {
             Clock clock) {
         this.crews = crews;
         this.stops = stops;
+        this.jobs = jobs;
         this.pickups = pickups;
         this.points = points;
         this.settings = settings;
@@ -106,9 +112,25 @@ class CrewViews {
         Map<UUID, Pickup> pickupsById = pickups.find(listedStops.stream()
                 .flatMap(stop -> Stream.ofNullable(stop.pickupId()))
                 .toList());
+        Map<UUID, CollectionJob> finishedJobs = jobs.find(listedStops.stream()
+                .filter(stop -> stop.pointId() != null && stop.outcome() != null)
+                .map(Stop::jobId)
+                .toList());
         return listedStops.stream()
-                .map(stop -> json(stop, pointsById.get(stop.pointId()), pickupsById.get(stop.pickupId())))
+                .map(stop -> withLikelyWeight(
+                        json(stop, pointsById.get(stop.pointId()), pickupsById.get(stop.pickupId())),
+                        stop,
+                        finishedJobs.get(stop.jobId())))
                 .toList();
+    }
+
+    /// A finished stop holds the reported weight, which may be the typing error, so its job gives the expected one.
+    private static StopJson withLikelyWeight(StopJson json, Stop stop, @Nullable CollectionJob job) {
+        if (job == null || stop.outcome() == null || job.litres() == 0) {
+            return json;
+        }
+        var likely = LikelyWeight.of(job.grams(), job.litres(), stop.materials());
+        return json.minLikelyGrams(likely.minGrams()).maxLikelyGrams(likely.maxGrams());
     }
 
     private StopJson json(Stop stop, @Nullable RecyclingPoint point, @Nullable Pickup pickup) {

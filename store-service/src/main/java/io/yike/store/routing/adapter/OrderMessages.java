@@ -28,6 +28,8 @@ import io.yike.store.routing.StartRouting;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Unlisted;
 import io.yike.travel.Coordinate;
+import java.util.List;
+import java.util.Objects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -68,7 +70,7 @@ class OrderMessages {
                 OrderCancelled.class,
                 OrderCancelled::orderId,
                 event -> outcome(
-                        endRouting.release(event.data().orderId(), event.data().reason(), false)));
+                        endRouting.release(event.data().orderId(), event.data().reason(), Objects.requireNonNullElse(event.data().soldOutLines(), List.of()), false)));
     }
 
     @Bean
@@ -78,7 +80,7 @@ class OrderMessages {
                 OrderUnfulfilled.class,
                 OrderUnfulfilled::orderId,
                 event -> outcome(
-                        endRouting.release(event.data().orderId(), event.data().reason(), true)));
+                        endRouting.release(event.data().orderId(), event.data().reason(), List.of(), true)));
     }
 
     @Bean
@@ -129,7 +131,8 @@ class OrderMessages {
     EventHandler<OrderPassedOn> orderPassedOn(PassOn passOn) {
         return EventHandler.of(OrderPassedOn.TYPE, OrderPassedOn.class, OrderPassedOn::orderId, event -> {
             OrderPassedOn passed = event.data();
-            return passOn.accepted(passed.orderId(), passed.storeId(), passed.reason(), passed.routeUntil())
+            List<Integer> soldOut = Objects.requireNonNullElse(passed.soldOutLines(), List.of());
+            return passOn.accepted(passed.orderId(), passed.storeId(), passed.reason(), soldOut, passed.routeUntil())
                     ? EventOutcome.applied()
                     : EventOutcome.ignored("ended before");
         });

@@ -84,6 +84,16 @@ public record Offer(
         return new Packing.Packed(packedOrAsOffered()).pieces();
     }
 
+    /// Returns the SKUs that the bag holds for these lines, with their substitutes.
+    public List<String> skusOf(List<Integer> lineNumbers) {
+        return packedOrAsOffered().stream()
+                .filter(line -> line.quantity() > 0 && lineNumbers.contains(line.line()))
+                .map(PackedLine::sku)
+                .filter(stock()::containsKey)
+                .distinct()
+                .toList();
+    }
+
     /// Returns the SKU or barcode by which the order names the item of a line.
     public String orderedAs(int line) {
         return lines.stream()

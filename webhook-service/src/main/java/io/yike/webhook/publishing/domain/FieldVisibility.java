@@ -96,6 +96,8 @@ public final class FieldVisibility {
         // What the seller pays for the delivery, and what the courier earns.
         allow(EnumSet.of(WHOLE, BUYER), "deliveryTariff");
         allow(EnumSet.of(CARRIER), "courierPay");
+        // The lines for which a store gave an order up.
+        allow(EnumSet.of(WHOLE, BUYER, STORE), "soldOutLines");
         // The store's own prices.
         allow(EnumSet.of(WHOLE, STORE), "storeTotal storeUnitPrice pricePerKg");
     }
