@@ -58,13 +58,16 @@ export const newIdempotencyKey = () =>
 /** @param {number} ms */
 export const sleep = ms => new Promise(done => setTimeout(done, ms));
 
-/** i18n.js sets `load`. An error can occur before the page has loaded its error messages. */
+/** i18n.js sets `load`, which adds the messages of all problem codes to `commonTexts.problems`. */
 export const errorMessages = { load: async () => {} };
 
 /** connection.js sets `onEnd`, which gets the outcome of each GET that its caller did not abort. */
 export const reads = { onEnd: /** @type {(path: string, isUnavailable: boolean) => void} */ (() => {}) };
 
 const RETRYABLE_STATUSES = new Set([429, 502, 503, 504]);
+
+/** The requests that `early-requests.js` has sent. That script sends none if this module was first. */
+const early = (globalThis.earlyRequests ??= new Map());
 
 /**
  * Sends one request, and throws an ApiError or an UnavailableError if it fails.
@@ -75,7 +78,11 @@ const RETRYABLE_STATUSES = new Set([429, 502, 503, 504]);
  * @returns {Promise<Response>}
  */
 export async function sendRequest(method, path, options = {}) {
-  const controller = new AbortController();
+  // A write may make the early responses out of date.
+  if (method !== 'GET' && method !== 'HEAD') early.clear();
+  const sent = early.get(path);
+  early.delete(path);
+  const controller = sent?.controller ?? new AbortController();
   const timer = setTimeout(() => controller.abort(), options.timeoutMs ?? 15_000);
   options.signal?.addEventListener('abort', () => controller.abort());
   /** @type {Record<string, string>} */
@@ -92,18 +99,19 @@ export async function sendRequest(method, path, options = {}) {
   /** @type {Response} */
   let response;
   try {
-    response = await fetch(path, {
-      method,
-      headers,
-      signal: controller.signal,
-      cache: 'no-store',
-      body:
-        options.body === undefined
-          ? undefined
-          : isText
-            ? /** @type {BodyInit} */ (options.body)
-            : JSON.stringify(options.body),
-    });
+    response = await (sent?.response ??
+      fetch(path, {
+        method,
+        headers,
+        signal: controller.signal,
+        cache: 'no-store',
+        body:
+          options.body === undefined
+            ? undefined
+            : isText
+              ? /** @type {BodyInit} */ (options.body)
+              : JSON.stringify(options.body),
+      }));
   } catch {
     if (method === 'GET' && !options.signal?.aborted) reads.onEnd(path, true);
     throw new UnavailableError();

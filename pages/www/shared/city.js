@@ -1,5 +1,5 @@
-// The city's settings from `/city.json`. Only a browser's first visit waits for them; later visits use a stored copy,
-// also offline.
+// The city's settings from `/city.json`. A first visit uses the copy in the page, and later visits a stored one, also
+// offline. Only a page without either waits for them.
 
 /** @type {import('./facts.js').Facts} */
 export const city = {
@@ -19,7 +19,8 @@ export const city = {
  */
 export const textLanguage = code => (city.untranslatedLanguages?.includes(code) ? 'en' : code);
 
-const stored = localStorage.getItem('city');
+// The stored copy comes first, because a cached page may be older.
+const stored = localStorage.getItem('city') ?? document.querySelector('#city-json')?.textContent;
 Object.assign(city, JSON.parse(stored ?? '{}'));
 let isInUse = Boolean(stored);
 const snapshot = () => JSON.stringify({ ...city, helpPhone: undefined });

@@ -55,7 +55,7 @@ commonTexts.yike = city.brand?.name ?? commonTexts.yike;
 
 /** The delay before a failed load of the error messages is retried. */
 const RETRY_MS = 5000;
-/** Loads the remaining problem texts after the page has loaded. */
+/** Loads the remaining problem texts. They are large, so a page loads them only when it needs one. */
 const loadProblemTexts = () =>
   loadTexts(new URL('problems/en.js', import.meta.url)).then(
     more => {
@@ -66,8 +66,6 @@ const loadProblemTexts = () =>
     },
   );
 errorMessages.load = loadProblemTexts;
-if (document.readyState === 'complete') loadProblemTexts();
-else addEventListener('load', loadProblemTexts, { once: true });
 
 const root = document.documentElement;
 root.lang = commonTexts.language;

@@ -22,12 +22,13 @@ export const linePlaceholder = () => html`<p class="ghost"></p>`;
 /** @type {Promise<unknown>} */
 let queue = Promise.resolve();
 /**
- * Runs late imports one at a time: Safari before 27 fails on a module whose top-level `await` is pending.
+ * Runs late imports one at a time: Safari before 27 fails on a module whose top-level `await` is pending. Bundled
+ * modules are functions, so they need no queue.
  * @template M
  * @param {() => Promise<M>} load
  * @returns {Promise<M>}
  */
-export const queueImport = load => (queue = queue.then(load, load));
+export const queueImport = load => (globalThis.yikeModules ? queue.then(load) : (queue = queue.then(load, load)));
 
 /**
  * Wraps a module that is imported when its view is first rendered.

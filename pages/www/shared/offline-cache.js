@@ -5,6 +5,8 @@ import { city, textLanguage } from './city.js';
 const ASSET_REFERENCE = /(?:from ?|import ?\(?|href=|src=|new URL\(\s*)["']([^"':$]+\.(?:js|css|svg))["']/g;
 /** Asset URLs begin with the version. */
 const VERSION = /^\/[0-9a-f]{16}\//;
+/** A bundle's references are relative to its modules, which the page's `data-src` leads to. */
+const BUNDLE = /\/bundle-\w+\.js$/;
 /** The number of parallel downloads, kept low so that the user's own requests are not delayed. */
 const PARALLEL_DOWNLOADS = 3;
 
@@ -73,7 +75,7 @@ async function cachePageWithAssets(cache, path, cachedPaths) {
         const cached = await cache.match(asset);
         // A missing translation is stored as a 404, so that an offline page does not wait for it.
         const response = cached ?? (await fetchIfExists(asset)) ?? new Response('', { status: 404 });
-        pending.push(...assetsOf(asset, await response.clone().text()));
+        if (!BUNDLE.test(asset)) pending.push(...assetsOf(asset, await response.clone().text()));
         if (!cached) await cache.put(asset, response);
       }
     }),

@@ -1,5 +1,5 @@
 /// Starts an app that needs a login.
-import { UnavailableError, logIn, logOut, loadSession } from './api.js';
+import { UnavailableError, errorMessages, logIn, logOut, loadSession } from './api.js';
 import { redraw, loadingPage, html, icon, showPage } from './render.js';
 import { onConnectionChange, watchConnection } from './connection.js';
 import { errorMessage, commonTexts } from './i18n.js';
@@ -74,6 +74,8 @@ async function openApp(roles, onReady, options) {
       showNoAccess('lock', commonTexts.notForThisLogin);
     } else {
       await onReady(person);
+      // An outbox shows the refusals of earlier visits.
+      if (options.loadOfflineUser) errorMessages.load().then(redraw);
     }
   } catch (failure) {
     showPage(

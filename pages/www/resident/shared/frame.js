@@ -1,5 +1,5 @@
 /// The frame of the resident's pages: the current user, the header, the tabs, and an agent's banner.
-import { logIn } from '../../shared/api.js';
+import { logIn, sleep } from '../../shared/api.js';
 import {
   redraw,
   loadingPage,
@@ -54,6 +54,8 @@ export const me = {
 
 /** These pages are cached for offline use even if they were never opened. */
 const OFFLINE_PAGES = ['/resident/', '/resident/order/', '/resident/codes/', '/resident/me/'];
+/** The first screen's requests get the connection first. */
+const CACHING_DELAY_MS = 1500;
 
 const TABS = /** @type {const} */ ([
   ['home', '/resident/', 'home'],
@@ -242,7 +244,8 @@ export function openPage(view, onReady = () => {}, { guests = false } = {}) {
         return frame(next);
       });
       if (me.id)
-        import('../../shared/offline-cache.js')
+        sleep(CACHING_DELAY_MS)
+          .then(() => import('../../shared/offline-cache.js'))
           .then(({ cachePages }) => cachePages('resident', [location.pathname, ...OFFLINE_PAGES]))
           .catch(() => {});
     })

@@ -1,5 +1,6 @@
 /// The second step: the address, where the items stand, and the time.
-import { html, icon, live, nothing } from '../../../shared/render.js';
+import { errorMessages } from '../../../shared/api.js';
+import { html, icon, live, nothing, redraw } from '../../../shared/render.js';
 import { formatPhone } from '../../../shared/phone.js';
 import { commonTexts, formatMoney } from '../../../shared/i18n.js';
 import { withData } from '../../shared/cache.js';
@@ -98,6 +99,9 @@ export function openPlaceQuestion() {
   if (where !== 'kerbside' && floor && lift === undefined) return { text: texts.isThereALift, field: '[name=lift]' };
   return chosenSlot() ? undefined : { text: refusalText() ?? texts.chooseTime, field: '[name=slot]:enabled' };
 }
+
+// A quote's refusal is a problem code.
+errorMessages.load().then(redraw);
 
 /** Why no crew can do this pickup at any time; undefined if one can. */
 function refusalText() {

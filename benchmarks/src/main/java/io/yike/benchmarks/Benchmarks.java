@@ -14,6 +14,7 @@ import io.yike.benchmarks.orders.RestartBench;
 import io.yike.benchmarks.quiet.QuietDayBench;
 import io.yike.benchmarks.roads.RoadsBench;
 import io.yike.benchmarks.routes.RoutesBench;
+import io.yike.benchmarks.screens.FirstScreenBench;
 import io.yike.benchmarks.sites.SitesBench;
 import io.yike.benchmarks.store.AssortmentBench;
 import io.yike.benchmarks.store.ImportBench;
@@ -59,6 +60,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             PausesBench.class,
             ImportBench.class,
             QuietDayBench.class,
+            FirstScreenBench.class,
             HelpCommand.class
         },
         footer = {

@@ -39,7 +39,8 @@ class BenchmarksTest {
                         "clone",
                         "pauses",
                         "import",
-                        "quiet-day");
+                        "quiet-day",
+                        "first-screen");
     }
 
     @ParameterizedTest
@@ -65,7 +66,8 @@ class BenchmarksTest {
                 "clone",
                 "pauses",
                 "import",
-                "quiet-day"
+                "quiet-day",
+                "first-screen"
             })
     void printsHelpForEachBenchmark(String name) {
         assertThat(run(name, "--help")).isZero();
@@ -79,7 +81,7 @@ class BenchmarksTest {
                 .startsWith(
                         "yike bench: unknown name 'rankin' (there are: ranking stores assortment mdrp couriers roads routes"
                                 + " sites gaps addresses availability ingestion orders backlog district peak restart clone"
-                                + " pauses import quiet-day help)");
+                                + " pauses import quiet-day first-screen help)");
     }
 
     @ParameterizedTest
@@ -96,6 +98,9 @@ class BenchmarksTest {
                 "ingestion now",
                 "import --rows 1",
                 "quiet-day --seed x",
+                "first-screen",
+                "first-screen localhost",
+                "first-screen http://localhost:1 --visits 0",
                 "orders --rounds 0",
                 "orders --clients many",
                 "orders --mode several",

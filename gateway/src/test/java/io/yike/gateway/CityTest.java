@@ -96,6 +96,20 @@ class CityTest {
     }
 
     @Test
+    void writesTheFactsAndTheReadersLanguageIntoAPage() {
+        String page = gateway.get("/store/").body();
+        GatewayClient german = gateway.with("Accept-Language", "fr-FR, de-AT;q=0.9, en;q=0.8");
+
+        assertThat(page).contains("id=\"city-json\">{\"name\":\"Porto\"", "/store/bundle-pt.js", "page-frame");
+        assertThat(german.get("/store/").body()).contains("/store/bundle-de.js");
+        assertThat(german.with("Cookie", "YIKE_LANG=en").get("/store/").body()).contains("/store/bundle-en.js");
+        assertThat(gateway.with("Accept-Language", "es").get("/store/").body()).contains("/store/bundle-en.js");
+        assertThat(gateway.get("/" + version() + "/bundled/resident/bundle-de.js")
+                        .body())
+                .contains("Suchen /");
+    }
+
+    @Test
     void prefersTheZoneSettingOfEarlierReleases() {
         assertThat(city.zone().getId()).isEqualTo("Atlantic/Azores");
     }
@@ -131,7 +145,7 @@ class CityTest {
         String page = gateway.get("/resident/").body();
         String folder = page.replaceAll("(?s).*\"(/\\w+/)brand\\.css.*", "$1");
         JsonNode manifest = gateway.get("/store/app.webmanifest").json();
-        assertThat(page).contains("<title>&lt;A&gt; &quot;$1</title>").doesNotContain("一刻");
+        assertThat(page).contains("<title>&lt;A&gt; &quot;$1</title>").doesNotContain("一刻", "<A>");
         assertThat(gateway.get(folder + "brand.css").body()).contains("--go:#1d4ed8", "--go-on-dark:#", "logo.png");
         assertThat(gateway.get("/brand-sample-ffd400.css").body()).startsWith(":root .sample{--go:#ffd400");
         assertThat(gateway.get(folder + "logo.png").header("Cache-Control")).contains("immutable");
@@ -183,7 +197,7 @@ class CityTest {
     }
 
     private String version() {
-        return gateway.get("/resident/").body().replaceAll("(?s).*\"/([0-9a-f]{16})/shared/look\\.css.*", "$1");
+        return gateway.get("/resident/").body().replaceAll("(?s).*\"/([0-9a-f]{16})/bundled/resident/bundle\\.css.*", "$1");
     }
 
     @Test

@@ -116,6 +116,8 @@ class PagesTest {
                 .containsExactly("/resident/shop/?store=" + id, "/resident/festival/?id=" + id);
         assertThat(browser.get("/s/AZmzoAAAcACAAAAAAAAACg/qr.svg").header("Content-Type"))
                 .isEqualTo("image/svg+xml");
+        assertThat(browser.get("/s/AZmzoAAAcACAAAAAAAAACg").header("Cache-Control"))
+                .startsWith("max-age=");
         assertThat(browser.get("/s/AZmzo").status()).isEqualTo(404);
 
         SERVICE.respondWith(503, "application/json", "{}");
@@ -300,6 +302,22 @@ class PagesTest {
     }
 
     @Test
+    void compressesJsonOnlyForTheWebApps() throws IOException {
+        String json = "{\"items\": [" + "\"tea\", ".repeat(5000) + "\"milk\"]}";
+        SERVICE.respondWith(200, "application/json", json);
+        GatewayClient program = browser.with("Accept-Encoding", "gzip");
+        GatewayClient app = program.with("X-Yike-Page", "1");
+
+        HttpResponse<byte[]> compressed = app.raw(app.request("/v1/products"), HttpResponse.BodyHandlers.ofByteArray());
+
+        assertThat(compressed.headers().allValues("Vary")).contains("Accept-Encoding");
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(compressed.body())).readAllBytes())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(json);
+        assertThat(program.get("/v1/products").body()).isEqualTo(json);
+    }
+
+    @Test
     void onlyThePayingPageSendsItsOriginAndAllowsWeChatsBridge() {
         GatewayClient.Response paying = browser.get("/resident/pay/?order=1");
         GatewayClient.Response other = browser.get("/resident/order/");
@@ -330,7 +348,17 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/0/../application.yaml", "/0/%2e%2e/application.yaml", "/store/nothing.js", "/README.md"})
+    @ValueSource(
+            strings = {
+                "/0/../application.yaml",
+                "/0/%2e%2e/application.yaml",
+                "/store/nothing.js",
+                "/README.md",
+                "/0/bundled/",
+                "/0/bundled/shared/bundle.css",
+                "/0/bundled/store/bundle-xx.js",
+                "/0/bundled/store/index.html"
+            })
     void servesNothingElse(String path) {
         assertThat(browser.get(path).status()).isBetween(400, 404);
     }

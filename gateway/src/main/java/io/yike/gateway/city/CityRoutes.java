@@ -8,6 +8,7 @@ import io.yike.facts.LanguageFiles;
 import io.yike.gateway.brand.Brand;
 import io.yike.gateway.brand.HelpPhone;
 import io.yike.gateway.brand.SavedBrand;
+import io.yike.gateway.pages.CityJson;
 import io.yike.gateway.pages.CurrentPages;
 import io.yike.gateway.pages.PageFiles;
 import io.yike.gateway.problem.Problem;
@@ -27,10 +28,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.http.CacheControl;
+import org.springframework.http.MediaType;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Serves the city's name, currency and other settings to the web apps, and parses typed phone numbers. Neither needs a
 /// login.
@@ -72,27 +75,29 @@ class CityRoutes {
                 : binder.bind("yike.city." + key, String.class).orElseGet(() -> ""));
     }
 
-    /// Serves `/city.json` and `/phone-numbers`. A phone number is sent in the request body, because logs and
-    /// traces record URLs.
     @Bean
-    RouterFunction<ServerResponse> cityRoute(
+    CityJson cityJson(
             CityFacts city,
             HelpPhone helpPhone,
             SavedBrand brand,
-            RateLimit rateLimit,
             CurrentPages pages,
+            JsonMapper json,
             @Value("${yike.gateway.pages.demo-url:}") String demoUrl) {
+        return () -> Mono.zip(helpPhone.current(), brand.current())
+                .flatMap(saved -> pages.of(saved.getT2())
+                        .map(files -> describe(city, saved.getT1(), saved.getT2().details(), files, demoUrl)))
+                .map(json::writeValueAsString);
+    }
+
+    /// Serves `/city.json` and `/phone-numbers`. A phone number is sent in the request body, because logs and
+    /// traces record URLs.
+    @Bean
+    RouterFunction<ServerResponse> cityRoute(CityFacts city, CityJson cityJson, RateLimit rateLimit) {
         return route().GET(
                         "/city.json",
-                        _ -> Mono.zip(helpPhone.current(), brand.current())
-                                .flatMap(saved -> pages.of(saved.getT2())
-                                        .map(files -> describe(
-                                                city,
-                                                saved.getT1(),
-                                                saved.getT2().details(),
-                                                files,
-                                                demoUrl)))
+                        _ -> cityJson.current()
                                 .flatMap(facts -> ServerResponse.ok()
+                                        .contentType(MediaType.APPLICATION_JSON)
                                         .cacheControl(CacheControl.noCache())
                                         .bodyValue(facts)))
                 .POST(

@@ -25,7 +25,8 @@ import org.springframework.core.io.support.ResourcePatternResolver;
 /// Finds the web app's file for a URL path.
 ///
 /// A page refers to its modules, styles and images under `/0/`. The served page has the version in place of the 0, so
-/// browsers can cache those files forever and a page never loads modules of another version.
+/// browsers can cache those files forever and a page never loads modules of another version. The packaged
+/// pages load [Bundles]; those of a development folder load each module as it is.
 public final class PageFiles {
 
     private static final String PAGES = "pages/";
@@ -62,6 +63,7 @@ public final class PageFiles {
     private final @Nullable Path folder;
     private final String version;
     private final OwnTexts ownTexts;
+    private final Bundles bundles;
 
     /// Adds the operator's texts to the built-in files. The version depends only on the content, so all instances
     /// agree on it.
@@ -79,10 +81,11 @@ public final class PageFiles {
         Map<String, byte[]> contentByPath = new TreeMap<>(builtIn.contentByPath());
         contentByPath.putAll(generated);
         this.version = folder == null ? version(contentByPath) : "0";
+        this.bundles = new Bundles(contentByPath);
         Map<String, PageFile> files = new HashMap<>(builtIn.assets());
         for (Map.Entry<String, byte[]> each : contentByPath.entrySet()) {
             if (generated.containsKey(each.getKey()) || !files.containsKey(each.getKey())) {
-                files.put(each.getKey(), file(each.getKey(), each.getValue(), version));
+                files.put(each.getKey(), file(each.getKey(), each.getValue()));
             }
         }
         this.packaged = Map.copyOf(files);
@@ -112,7 +115,7 @@ public final class PageFiles {
         Map<String, PageFile> assets = new HashMap<>();
         contentByPath.forEach((path, content) -> {
             if (!path.endsWith(".html")) {
-                assets.put(path, file(path, content, "0"));
+                assets.put(path, asset(path, content));
             }
         });
         Collection<String> paths = folder == null ? contentByPath.keySet() : pathsIn(folder);
@@ -161,7 +164,14 @@ public final class PageFiles {
         }
         String path = Objects.requireNonNull(parts.group("path"));
         boolean isImmutable = folder == null && version.equals(parts.group("version"));
-        return read(path.endsWith("/") ? path + "index.html" : path).map(file -> new Found(file, isImmutable));
+        Optional<PageFile> found = path.startsWith(Bundles.ROOT + "/") && !path.endsWith("/")
+                ? readBundled(path.substring(Bundles.ROOT.length()))
+                : read(path.endsWith("/") ? path + "index.html" : path);
+        return found.map(file -> new Found(file, isImmutable));
+    }
+
+    private Optional<PageFile> readBundled(String path) {
+        return path.endsWith(".html") ? Optional.empty() : bundles.find(path).or(() -> read(path));
     }
 
     private Optional<PageFile> read(String path) {
@@ -172,7 +182,7 @@ public final class PageFiles {
         Path root = folder;
         return ownTexts.module(path, other -> readFile(root, other))
                 .or(() -> readFile(root, path))
-                .map(content -> file(path, content, version));
+                .map(content -> file(path, content));
     }
 
     private static Optional<byte[]> readFile(Path folder, String path) {
@@ -184,12 +194,22 @@ public final class PageFiles {
         }
     }
 
-    private static PageFile file(String path, byte[] content, String version) {
+    private static PageFile asset(String path, byte[] content) {
+        return PageFile.of(path, ScriptComments.strip(path, content));
+    }
+
+    private PageFile file(String path, byte[] content) {
         if (!path.endsWith(".html")) {
-            return PageFile.of(path, ScriptComments.strip(path, content));
+            return asset(path, content);
         }
-        String page = new String(content, StandardCharsets.UTF_8).replace("\"/0/", "\"/" + version + "/");
-        return PageFile.of(path, page.getBytes(StandardCharsets.UTF_8));
+        String page = new String(content, StandardCharsets.UTF_8);
+        if (path.endsWith("/index.html")) {
+            String pageFolder = path.substring(0, path.lastIndexOf('/') + 1);
+            page = folder == null
+                    ? PageStart.prepare(Bundles.link(pageFolder, page), "/0" + Bundles.ROOT)
+                    : PageStart.prepare(page, "/0");
+        }
+        return PageFile.of(path, page.replace("\"/0/", "\"/" + version + "/").getBytes(StandardCharsets.UTF_8));
     }
 
     private static String version(Map<String, byte[]> files) {

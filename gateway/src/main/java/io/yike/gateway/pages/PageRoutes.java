@@ -17,6 +17,7 @@ import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /// Serves the web apps, such as `/` and `/store/`, and their assets.
 @Configuration(proxyBeanMethods = false)
@@ -43,6 +44,7 @@ public class PageRoutes {
 
     private final FirstPage firstPage;
     private final LinkPreviews previews;
+    private final PageStart start;
     private final SavedBrand brand;
     private final boolean isChinese;
     private volatile BrandedFiles branded;
@@ -53,6 +55,7 @@ public class PageRoutes {
             RasterTiles raster,
             FirstPage firstPage,
             LinkPreviews previews,
+            PageStart start,
             SavedBrand brand,
             CityFacts city) {
         this.isChinese = city.languages().getFirst().equals("zh");
@@ -60,6 +63,7 @@ public class PageRoutes {
         this.brand = brand;
         this.firstPage = firstPage;
         this.previews = previews;
+        this.start = start;
         this.policy = "default-src 'self'; img-src 'self' data: blob:" + sources(photos) + raster.imageSources()
                 + "; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors "
                 + firstPage.frameAncestors();
@@ -84,8 +88,15 @@ public class PageRoutes {
                     ? branded()
                             .flatMap(current -> Mono.justOrEmpty(current.findOwn(request.path())))
                             .map(this::handler)
-                    : filesFor(request, pages).flatMap(files -> Mono.justOrEmpty(find(files, request.path())));
+                    : filesFor(request, pages).flatMap(files -> findWithoutBlocking(files, request.path()));
         };
+    }
+
+    /// Making a bundle would block the event loop.
+    private Mono<HandlerFunction<ServerResponse>> findWithoutBlocking(PageFiles files, String path) {
+        return Bundles.isBundle(path)
+                ? Mono.defer(() -> Mono.justOrEmpty(find(files, path))).subscribeOn(Schedulers.boundedElastic())
+                : Mono.justOrEmpty(find(files, path));
     }
 
     /// Looks for uploaded texts before it serves a page, or the texts of a version that another instance has served.
@@ -94,7 +105,7 @@ public class PageRoutes {
         String path = request.path();
         boolean mayBeOutdated = path.endsWith("/")
                 ? known.find(path).isPresent()
-                : OwnTexts.mayChange(path) && !known.isOwnVersion(path);
+                : (OwnTexts.mayChange(path) || Bundles.isBundle(path)) && !known.isOwnVersion(path);
         return mayBeOutdated && request.method().equals(HttpMethod.GET) ? pages.current() : Mono.just(known);
     }
 
@@ -112,25 +123,29 @@ public class PageRoutes {
     /// Redirects `/store` to `/store/`, against which a page's relative URLs are resolved.
     private Optional<HandlerFunction<ServerResponse>> find(PageFiles files, String path) {
         return files.find(path)
-                .map(found -> path.endsWith("/") ? pageHandler(found) : fileHandler(found))
+                .map(found -> path.endsWith("/") ? pageHandler(files, found) : fileHandler(files, found))
                 .or(() -> files.find(path + "/")
                         .map(_ -> _ -> ServerResponse.permanentRedirect(URI.create(path + "/"))
                                 .build()));
     }
 
-    private HandlerFunction<ServerResponse> pageHandler(PageFiles.Found found) {
+    private HandlerFunction<ServerResponse> pageHandler(PageFiles files, PageFiles.Found found) {
         return request ->
-                firstPage.redirect(request).orElseGet(() -> fileHandler(found).handle(request));
+                firstPage.redirect(request).orElseGet(() -> fileHandler(files, found).handle(request));
     }
 
     /// Applies the branding. The apps test their connection with `HEAD`, which must not wait for identity-service.
-    private HandlerFunction<ServerResponse> fileHandler(PageFiles.Found found) {
+    private HandlerFunction<ServerResponse> fileHandler(PageFiles pages, PageFiles.Found found) {
         return request -> {
             if (!BrandedFiles.changes(request.path())) {
                 return handler(found).handle(request);
             }
-            return (request.method().equals(HttpMethod.HEAD) ? Mono.just(branded) : branded())
-                    .flatMap(files -> previews.addTo(files.change(request.path(), found.file()), request))
+            boolean isHead = request.method().equals(HttpMethod.HEAD);
+            boolean isApp = request.path().endsWith("/") || request.path().endsWith("/index.html");
+            return (isHead ? Mono.just(branded) : branded())
+                    .map(files -> files.change(request.path(), found.file()))
+                    .flatMap(page -> isApp && !isHead ? start.addTo(page, pages, request) : Mono.just(page))
+                    .flatMap(page -> previews.addTo(page, request))
                     .flatMap(changed -> handler(changed).handle(request));
         };
     }

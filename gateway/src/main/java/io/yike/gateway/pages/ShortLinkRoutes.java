@@ -8,6 +8,7 @@ import io.yike.gateway.session.SessionProperties;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.UUID;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.reactive.function.server.HandlerFunction;
 import org.springframework.web.reactive.function.server.RouterFunction;
@@ -27,6 +29,9 @@ import reactor.core.publisher.Mono;
 class ShortLinkRoutes {
 
     private static final Pattern LINK = Pattern.compile("/./([\\w-]{22})(?:/|(/qr\\.svg))?");
+
+    /// A cached redirect saves a returning visitor a round trip.
+    private static final Duration REDIRECT_MAX_AGE = Duration.ofDays(7);
 
     /// The quiet zone that scanners need, in modules.
     private static final int MARGIN = 4;
@@ -52,6 +57,7 @@ class ShortLinkRoutes {
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(code));
         UUID id = new UUID(bytes.getLong(), bytes.getLong());
         return _ -> ServerResponse.status(HttpStatus.FOUND)
+                .cacheControl(CacheControl.maxAge(REDIRECT_MAX_AGE))
                 .location(URI.create(page.path + "?" + page.idParameter + "=" + id))
                 .build();
     }

@@ -20,8 +20,8 @@ final class PageList {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\S+) (\\w+)}");
     private static final String CONSOLE_PAGES = """
             async () => {
-              const { SECTIONS, pageLink } = await import(
-                new URL('frame/pages.js', document.querySelector('script[src$="/city/city.js"]').src));
+              const { SECTIONS, pageLink } = await (
+                globalThis.yikeModules?.load('/city/frame/pages.js') ?? import('/0/city/frame/pages.js'));
               return SECTIONS.flatMap(({ tabs }) => tabs.flat()).map(key => `/city/${pageLink(key)}`);
             }""";
 
