@@ -29,9 +29,8 @@ let isLarge = false;
  */
 async function parseUnlessUnchanged(response) {
   const text = await response.text();
-  const previous = lastResponses.get(response.url);
-  if (previous?.text === text) return previous.body;
-  const body = JSON.parse(text);
+  // Two URLs can have the same response, as when one leaves the category to the service.
+  const body = [...lastResponses.values()].find(previous => previous.text === text)?.body ?? JSON.parse(text);
   lastResponses.set(response.url, { text, body });
   isLarge ||= text.length > LARGE_RESPONSE_CHARS;
   return body;
