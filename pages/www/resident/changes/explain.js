@@ -125,7 +125,11 @@ const SENTENCES = {
     reason !== 'stores_declined' && reasonText(reason),
     texts.free,
   ],
-  'order.returned.v1': data => [texts.returned, reasonText(data.reason), returnCost(data)],
+  'order.returned.v1': data => [
+    texts.returned,
+    reasonText(data.reason, cachedGet(`/v1/orders/${data.orderId}`)),
+    returnCost(data),
+  ],
   'order.passed_on.v1': ({ reason }) => [
     moneyTexts.passedOn(texts.theStore),
     reasonText(reason),

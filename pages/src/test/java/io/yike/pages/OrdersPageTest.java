@@ -80,6 +80,29 @@ class OrdersPageTest extends PageTest {
     }
 
     @Test
+    void cancelsAnOrderAsSoldOutOnlyWithItsLines() {
+        api.lists("/v1/orders?contacts=false&number=13&limit=5", order("accepted", "authorised", 0));
+        api.stub("GET " + ORDER + "/cancellation-terms", terms("store", 0));
+        api.stub("POST " + ORDER + "/cancel", "{}");
+        Page page = open("?view=orders", 1280);
+        assertThat(page.getByText("No orders on this day")).isVisible();
+        page.keyboard().press("/");
+        page.keyboard().type("#13");
+        page.locator("#found a").click();
+        press(page, "Cancel and refund");
+        Locator dialog = page.getByRole(AriaRole.DIALOG);
+
+        dialog.locator("select").selectOption("item_sold_out");
+        assertThat(dialog).containsText("go off sale at this store");
+        press(page, "Cancel and refund €25.00");
+        assertThat(dialog.getByRole(AriaRole.ALERT)).hasText("Tick the items that are sold out.");
+        dialog.getByLabel("Milk").check();
+        press(page, "Cancel and refund €25.00");
+
+        assertThat(api.received("POST " + ORDER + "/cancel").path("lines")).isEqualTo(FakeRecycling.json("[1]"));
+    }
+
+    @Test
     void findsAnOrderByAPlatformsReferenceOfFewDigits() {
         api.lists("/v1/orders?contacts=false&reference=48211&limit=5", order("accepted", "authorised", 0));
         Page page = open("?view=orders", 1280);

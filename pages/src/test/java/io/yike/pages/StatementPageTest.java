@@ -173,6 +173,7 @@ class StatementPageTest extends PageTest {
         page.getByRole(AriaRole.CHECKBOX).last().check();
         press(page, "Confirmar");
         assertThat(card(page, "Encomendas devolvidas")).hasCount(0);
+        screenshot(page, "sales-phone");
         assertThat(marked).containsExactly(Map.of("lines", List.of(2)));
     }
 
