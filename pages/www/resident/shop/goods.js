@@ -36,6 +36,8 @@ import { texts } from './texts.js';
 const PAGE_SIZE = 40;
 const MAX_FAVOURITES = 4;
 const MAX_SPECIALS = 3;
+/** This many rows fill a phone's screen. */
+const FIRST_ROWS = 8;
 /** A pause in typing after which the search runs, in ms. */
 const DEBOUNCE_MS = 250;
 
@@ -280,8 +282,9 @@ function forYou(products, end, store) {
     () => specialLists(unseen(specials(), MAX_SPECIALS)),
   ];
   const bestSellers = products.filter(product => product.bestSeller);
+  const most = early.includes(false) ? FIRST_ROWS : Infinity;
   return html`${products.length ? stores : nothing}${optional.map((section, at) => (early[at] ? section() : nothing))}
-  ${bestSellers.length ? titledList(store?.popular ?? texts.popular, unseen(bestSellers)) : titledList(texts.allGoods, unseen(products))}
+  ${bestSellers.length ? titledList(store?.popular ?? texts.popular, unseen(bestSellers, most)) : titledList(texts.allGoods, unseen(products, most))}
   ${lowerSections(...optional.map((section, at) => () => (early[at] ? nothing : section())), () =>
     titledList(texts.moreGoods, unseen(products)),
   )}

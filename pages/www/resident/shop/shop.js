@@ -116,8 +116,8 @@ async function loadReorder(addresses) {
     : false;
   if (await placed) return;
   const { again, tour } = Object.fromEntries(new URLSearchParams(location.search));
-  if (again) await (await import('./reorder.js')).orderAgain(again, addresses);
-  else if (tour) (await import('./tour-cart.js')).fillForTour(tour);
+  if (again) await (await queueImport(() => import('./reorder.js'))).orderAgain(again, addresses);
+  else if (tour) (await queueImport(() => import('./tour-cart.js'))).fillForTour(tour);
   else return;
   // Removes `?again=`, so that a reload does not fill the cart again.
   history.replaceState(null, '', `${location.pathname}${location.hash}`);
