@@ -17,7 +17,6 @@ import { loadTrip, refreshTrip, changeShift, openSteps } from './trip.js';
 import { connection } from '../shared/connection.js';
 import { trip } from './trip-state.js';
 import { fetchMap } from './trip-map.js';
-import { outboxPage } from './outbox-page.js';
 import { offerPage, offerSecondsLeft } from './offer.js';
 import { idlePage, travelPage } from './task-pages.js';
 import { texts as courierTexts } from './texts.js';
@@ -75,6 +74,7 @@ const settingsPage = () =>
   </main>`;
 
 const alerts = lazyView(() => import('../shared/alerts/page.js'));
+const unsent = lazyView(() => import('./outbox-page.js'));
 const earnings = lazyView(() => import('./earnings/earnings.js'));
 
 const changes = lazyView(
@@ -96,7 +96,7 @@ function page() {
 
 /** @param {unknown} closingPage undefined unless a delivery has just ended */
 function view(closingPage) {
-  if (location.hash === '#/waiting') return html`${bar()}${outboxPage()}`;
+  if (location.hash === '#/waiting') return html`${bar()}${unsent(({ outboxPage }) => outboxPage())}`;
   if (location.hash.startsWith('#/earnings')) return earnings(({ earningsPage }) => earningsPage());
   if (location.hash === '#/alerts') return html`${bar()}${alerts(({ alertsPage }) => alertsPage('courier', ownParty))}`;
   if (location.hash === '#/me') {
@@ -139,6 +139,8 @@ async function startCourierApp(person) {
   await openOutbox(id);
   await loadTrip(id);
   showPage(page);
+  // The unsent steps are wanted when there is no signal, which may be before the app is cached.
+  unsent(() => nothing);
   import('../shared/announcements/watch.js').catch(() => {});
   if (trip.courier?.onShift) watchPosition();
   setInterval(() => {
