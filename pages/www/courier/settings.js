@@ -1,10 +1,9 @@
 /// The courier's settings: appearance, vehicle and end of shift. Dispatch offers only what the vehicle can carry, and
 /// nothing after the shift.
-import { requestWithRetry, now, sendRequest } from '../shared/api.js';
+import { requestJson, requestWithRetry, now, sendRequest } from '../shared/api.js';
 import { redraw, html, nothing, showToast } from '../shared/render.js';
 import { formatTime, errorMessage } from '../shared/i18n.js';
 import { trip } from './trip-state.js';
-import { changeShift } from './trip.js';
 import { texts } from './texts.js';
 
 export { texts as alertTexts } from '../shared/alerts/texts.js';
@@ -24,6 +23,17 @@ async function updateCourier(change) {
     showToast(errorMessage(failure));
   }
   redraw();
+}
+
+/** @param {string} time */
+async function saveShiftEnd(time) {
+  trip.isChangingShift = true;
+  await updateCourier(async () => {
+    const courier = await requestJson('POST', `/v1/couriers/${trip.id}/shift/start?until=${time}`);
+    trip.ownShift = courier;
+    return courier;
+  });
+  trip.isChangingShift = false;
 }
 
 /** @param {Partial<Courier>} equipment */
@@ -85,12 +95,7 @@ export const equipmentCard = ({ onShift, shiftEndsAt, vehicle, coolBox }) =>
       )}
       ${
         onShift
-          ? field(texts.until, shiftEndsAt, shiftEndOptions(shiftEndsAt), time =>
-              changeShift('start', `?until=${time}`).catch(failure => {
-                showToast(errorMessage(failure));
-                redraw();
-              }),
-            )
+          ? field(texts.until, shiftEndsAt, shiftEndOptions(shiftEndsAt), saveShiftEnd)
           : nothing
       }
     </div>

@@ -182,16 +182,13 @@ export async function loadStore(id, point) {
   if (store) trip.stores[id] = { name: nameOf(store), address: addressOf(store), phone: store.phone };
 }
 
-/**
- * @param {'start' | 'end'} action
- * @param {string} [query]
- */
-export async function changeShift(action, query = '') {
+/** @param {'start' | 'end'} action */
+export async function changeShift(action) {
   trip.isChangingShift = true;
   try {
     trip.courier = trip.ownShift = await requestJson(
       'POST',
-      action === 'start' ? `/v1/couriers/${trip.id}/shift/start${query}` : `/v1/couriers/${trip.id}/shift/end`,
+      action === 'start' ? `/v1/couriers/${trip.id}/shift/start` : `/v1/couriers/${trip.id}/shift/end`,
     );
   } finally {
     trip.isChangingShift = false;

@@ -92,7 +92,7 @@ const changeNotice = (what, event) =>
 
 watchNotices(`facility:${facilityState.id}`, {
   async 'account.booking_adjusted.v1'({ data }) {
-    const line = await findLine('/v1/facility-accounts', data);
+    const line = await findLine(`/v1/facility-accounts/${data.party}`, data);
     return notice(data.bookingId, noticeTexts.adjusted, line?.adjustmentReasons?.at(-1), earningsChange(data));
   },
   // Without a reason, the booking had not been confirmed.

@@ -49,11 +49,11 @@ export const findDetails = path =>
 
 /**
  * Loads the statement's line that an `account.*` event has changed. Events do not carry what staff have typed.
- * @param {string} accounts the API path of the accounts
- * @param {{party: string, day: string, orderId?: string, bookingId?: string}} data
+ * @param {string} account the API path of the party's account
+ * @param {{day: string, orderId?: string, bookingId?: string}} data
  */
-export async function findLine(accounts, { party, day, orderId, bookingId }) {
-  const path = `${accounts}/${party}/statement?from=${day}&to=${day}&limit=200${orderId ? `&orderId=${orderId}` : ''}`;
+export async function findLine(account, { day, orderId, bookingId }) {
+  const path = `${account}/statement?from=${day}&to=${day}&limit=200${orderId ? `&orderId=${orderId}` : ''}`;
   /** @type {import('../statement/types.js').Line[]} */
   const lines = (await findDetails(path))?.lines ?? [];
   return lines.find(line => orderId || line.reference === bookingId);

@@ -29,7 +29,7 @@ export const correctionNotice = (order, { actor, from, collected }) => ({
  * @returns {Promise<import('./notices.js').Notice>}
  */
 export async function shareNotice({ data }) {
-  const line = await findLine('/v1/accounts', data);
+  const line = await findLine(`/v1/accounts/${data.party}`, data);
   const order = orderName(line?.orderNumber);
   const money = earningsChange(data);
   if (data.kind === 'adjustment') return { what: texts.adjusted(order), why: line?.adjustmentReasons?.at(-1), money };
