@@ -59,8 +59,6 @@ export function setTitle(text) {
 
 /** @param {() => Template} next renders the page from now on */
 export function showPage(next) {
-  // The frame in the HTML already shows that the page is loading.
-  if (next === loadingPage && document.querySelector('.page-frame')) return;
   for (const notice of document.body.querySelectorAll('noscript, .page-frame')) notice.remove();
   view = next;
   if (globalThis.parent !== globalThis.self) import('./tour-frame.js').catch(() => {});

@@ -1,6 +1,6 @@
 /// Starts an app that needs a login.
 import { UnavailableError, errorMessages, logIn, logOut, loadSession } from './api.js';
-import { redraw, loadingPage, html, icon, showPage } from './render.js';
+import { redraw, html, icon, showPage } from './render.js';
 import { onConnectionChange, watchConnection } from './connection.js';
 import { errorMessage, commonTexts } from './i18n.js';
 
@@ -51,8 +51,7 @@ export function startApp(roles, onReady, options = {}) {
   if (location.search === '?welcome') history.replaceState(null, '', `${location.pathname}#/alerts`);
   if (!options.loadOfflineUser) watchConnection(options.isAlwaysOn ? 2000 : undefined);
   onConnectionChange(redraw);
-  const loadingTimer = setTimeout(() => showPage(loadingPage), 300);
-  return openApp(roles, onReady, options).finally(() => clearTimeout(loadingTimer));
+  return openApp(roles, onReady, options);
 }
 
 /**

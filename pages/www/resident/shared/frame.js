@@ -1,16 +1,6 @@
 /// The frame of the resident's pages: the current user, the header, the tabs, and an agent's banner.
 import { logIn, sleep } from '../../shared/api.js';
-import {
-  redraw,
-  loadingPage,
-  html,
-  icon,
-  offlineNote,
-  nothing,
-  repeat,
-  setTitle,
-  showPage,
-} from '../../shared/render.js';
+import { redraw, html, icon, offlineNote, nothing, repeat, setTitle, showPage } from '../../shared/render.js';
 import { queueImport, lazyView } from '../../shared/lazy.js';
 import { connection, onConnectionChange, watchConnection } from '../../shared/connection.js';
 import { commonTexts, textSize } from '../../shared/i18n.js';
@@ -232,7 +222,6 @@ export function openPage(view, onReady = () => {}, { guests = false } = {}) {
     // Moves the focus to the heading, so that a screen reader announces the new view.
     setTimeout(() => document.querySelector('h1')?.focus());
   });
-  const loadingTimer = setTimeout(() => showPage(loadingPage), 300);
   identifyUser(guests)
     .then(isIdentified => {
       if (!isIdentified) return;
@@ -249,6 +238,5 @@ export function openPage(view, onReady = () => {}, { guests = false } = {}) {
           .then(({ cachePages }) => cachePages('resident', [location.pathname, ...OFFLINE_PAGES]))
           .catch(() => {});
     })
-    .catch(failure => showPage(() => html`<main>${errorNote(failure)}</main>`))
-    .finally(() => clearTimeout(loadingTimer));
+    .catch(failure => showPage(() => html`<main>${errorNote(failure)}</main>`));
 }

@@ -118,6 +118,7 @@ final class Bundles {
     /// The page's own stylesheets come first, as when modules add theirs.
     private Set<String> stylesheets(String page, Map<String, WrappedModule> modules) {
         Set<String> paths = new LinkedHashSet<>(firstGroups(STYLESHEET, page));
+        paths.add(PageStart.FRAME_STYLESHEET);
         modules.values().forEach(module -> paths.addAll(module.stylesheets()));
         return paths;
     }

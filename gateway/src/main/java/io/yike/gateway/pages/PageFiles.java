@@ -206,7 +206,7 @@ public final class PageFiles {
         if (path.endsWith("/index.html")) {
             String pageFolder = path.substring(0, path.lastIndexOf('/') + 1);
             page = folder == null
-                    ? PageStart.prepare(Bundles.link(pageFolder, page), "/0" + Bundles.ROOT)
+                    ? Bundles.link(pageFolder, PageStart.prepare(page, "/0" + Bundles.ROOT))
                     : PageStart.prepare(page, "/0");
         }
         return PageFile.of(path, page.replace("\"/0/", "\"/" + version + "/").getBytes(StandardCharsets.UTF_8));

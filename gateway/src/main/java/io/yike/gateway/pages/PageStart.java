@@ -23,6 +23,9 @@ final class PageStart {
             <div><p class="ghost"></p><p class="ghost"></p></div>%2$s</div>
             </body>""";
 
+    static final String FRAME_STYLESHEET = "/shared/page-frame.css";
+
+    private static final String FRAME_STYLES = "<link rel=\"stylesheet\" href=\"/0" + FRAME_STYLESHEET + "\" />";
     private static final String ILLUSTRATION =
             "<svg class=\"sr\" aria-hidden=\"true\"><use href=\"%s/shared/goods.svg#bag\"></use></svg>";
     private static final String SHOWS_GOODS = "data-frame=\"goods\"";
@@ -43,8 +46,10 @@ final class PageStart {
     /// @param root the URL path below which the page's modules are
     static String prepare(String html, String root) {
         String illustration = html.contains(SHOWS_GOODS) ? ILLUSTRATION.formatted(root) : "";
+        String framed =
+                html.replace("</head>", FRAME_STYLES + "</head>").replace("</body>", FRAME.formatted(root, illustration));
         return EARLY_REQUESTS
-                .matcher(html.replace("</body>", FRAME.formatted(root, illustration)))
+                .matcher(framed)
                 .replaceFirst("$0<script src=\"/0/shared/early-requests.js\" async fetchpriority=\"high\"></script>");
     }
 

@@ -61,6 +61,7 @@ class BundlesTest {
                 .toList();
 
         assertThat(html).contains("page-frame").doesNotContain("type=\"module\"", "name=\"bundle\"");
+        assertThat(text(FILES, "/0/bundled" + page + "bundle.css")).contains(".page-frame");
         assertThat(files).hasSizeBetween(3, 4);
         assertThat(files.stream()
                         .mapToInt(file -> FILES.find(file).orElseThrow().file().content(true).length)
