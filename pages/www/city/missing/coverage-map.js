@@ -17,7 +17,7 @@ import {
 } from './data.js';
 import { letterOf, pointsOf } from './figures.js';
 import { homesInView, homesLayer } from './homes.js';
-import { cornersOf, mapFigure, unmappedLines } from './map-figure.js';
+import { cornersOf, isFarOut, mapFigure, unmappedLines } from './map-figure.js';
 import { focusPanel, formatNumber, legendKey, nameOfPlace } from './parts.js';
 import { sitesOf } from './study.js';
 import { texts } from './texts.js';
@@ -75,10 +75,10 @@ function cellFrame(point) {
 }
 
 const linesOf = memoized(
-  (/** @type {HomeMap | null} */ unmapped, /** @type {NamedGap | undefined} */ gap, /** @type {string} */ at) => {
+  (/** @type {HomeMap | null} */ unmapped, /** @type {NamedGap | undefined} */ gap, /** @type {string} */ at, /** @type {boolean} */ isSmall) => {
     const point = at && chosenPoint();
     return [
-      ...unmappedLines(unmapped, 2),
+      ...unmappedLines(unmapped, isSmall ? 0.75 : 1.5),
       ...(gap ? [frame(pointsOf(gap.outline))] : []),
       ...(point ? [cellFrame(point)] : []),
     ];
@@ -112,7 +112,7 @@ function gapSpot(gap, summary) {
   return {
     at: gap.point,
     name: `${gap.rank}: ${nameOfPlace(gap)}, ${texts.people(people)}`,
-    tag: html`<span class="gap-tag" data-gap=${gap.rank}
+    tag: html`<span class="gap-tag" data-gap=${gap.rank} ?data-lit=${gap.rank === litRank}
       ><i class="gap-rank">${gap.rank}</i><span>${nameOfPlace(gap)}</span><b>${formatNumber(people)}</b></span
     >`,
     onTap: () => {
@@ -142,16 +142,17 @@ const dotsOf = memoized(
    * @param {import('./data.js').GapMap | null} cells
    * @param {string} remedy
    * @param {import('../../types.js').Space[] | null} vacant
+   * @param {boolean} isSmall
    * @returns {Spot[]}
    */
-  (homes, cells, remedy, vacant) => [
+  (homes, cells, remedy, vacant, isSmall) => [
     ...demandSpots(cells, remedy),
     ...(homes?.outlets ?? []).map(
       outlet =>
         /** @type {Spot} */ ({
           at: outlet.point,
           colour: 'ink',
-          radius: 4.5,
+          radius: isSmall ? 3 : 4.5,
           name: nameOf(outlet),
           onTap: () => choose(outlet.point),
         }),
@@ -219,13 +220,13 @@ const studyKeys = study =>
   </div>`;
 
 /**
- * @param {{summary: GapSummary, query: string}} shown the summary, and the query for its homes
- * @param {{gaps: NamedGap[], study: SiteStudy | null, isAfter: boolean}} marks `isAfter` colours the homes as if the
- *   study's sites were open
+ * @param {import('./data.js').Shown} shown
+ * @param {{gaps: NamedGap[], study: SiteStudy | null, isAfter: boolean, place?: Point[]}} marks `isAfter` colours the
+ *   homes as if the study's sites were open, and `place` replaces the points to show
  */
-export function coverageMap({ summary, query }, { gaps, study, isAfter }) {
+export function coverageMap({ summary, query, isStale }, { gaps, study, isAfter, place }) {
   const { at = '', help = '' } = urlState();
-  const homes = homesInView(study ? `${query}&studyId=${study.studyId}` : query, summary);
+  const homes = homesInView(study ? `${query}&studyId=${study.studyId}` : query, isStale ? undefined : summary);
   const after = isAfter && homes.isCurrent ? study : null;
   const cells = hasLayer('unmet') ? cellsOf(summary.category).value : null;
   const vacant = hasLayer('spaces') ? spaces().value : null;
@@ -234,11 +235,11 @@ export function coverageMap({ summary, query }, { gaps, study, isAfter }) {
   return mapFigure({
     label: texts.mapOf,
     homes,
-    place: placeToShow(summary, study),
+    place: place?.length ? place : placeToShow(summary, study),
     content: {
       ground: homesLayer(homes.value, after ? (after.aim ?? 'reach') : 'today'),
-      lines: linesOf(unmapped, outlined, at),
-      spots: spotsOf(dotsOf(homes.value, cells, help, vacant), summary, gaps, study),
+      lines: linesOf(unmapped, outlined, at, isFarOut()),
+      spots: spotsOf(dotsOf(homes.value, cells, help, vacant, isFarOut()), summary, gaps, study),
       onTap: choose,
     },
     legend: html`${after ? studyKeys(after) : ramp((study ?? summary).minutes)}

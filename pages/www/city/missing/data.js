@@ -10,6 +10,11 @@ import { polled, polledByKey } from '../../shared/polling.js';
 /** @typedef {import('../../types.js').Unmet} Unmet */
 /** @typedef {import('../../shared/map/map.js').Point} Point */
 
+/**
+ * @typedef {{summary: GapSummary, query: string, isStale: boolean}} Shown the summary on the page, and the query for the
+ *   homes. A stale summary belongs to earlier filters, and stays until the next one has loaded
+ */
+
 export const DAYS = ['7', '30', '90', '365'];
 export const DEFAULT_DAYS = '90';
 export const MINUTES = ['', '5', '8', '10', '15', '20'];

@@ -201,7 +201,7 @@ export default {
   noHomes: 'The city has no map file with homes or residential streets, so the population cannot be estimated.',
   withoutPeople: 'See only outlets and unmet demand',
   addPeople: 'Add the population',
-  outletsAdded: count => `${many(count, 'outlet', 'outlets')} added from the map`,
+  outletsAdded: count => `${count === 1 ? '1 outlet' : `${grouped(count)} outlets`} added from the map`,
   backToMap: 'Back to the map',
 
   fromHomes: total => `Estimated from the map’s homes and your total of ${grouped(total)}.`,

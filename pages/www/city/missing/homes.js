@@ -58,11 +58,12 @@ async function load(query, version, wanted) {
 /**
  * Returns the homes in view. It keeps only the last response, which stays on the map until the next one arrives.
  * @param {string} query
- * @param {unknown} version the homes are loaded again when this changes
+ * @param {unknown} version the homes are loaded again when this changes; undefined while it is not known
  */
 export function homesInView(query, version) {
-  if (box && !isLoading && (query !== loaded.query || version !== loaded.version || box !== loaded.box))
-    load(query, version, box);
+  if (query === loaded.query) loaded.version ??= version;
+  const isOutdated = version !== undefined && version !== loaded.version;
+  if (box && !isLoading && (query !== loaded.query || isOutdated || box !== loaded.box)) load(query, version, box);
   return { value: loaded.value, error: loaded.error, isCurrent: Boolean(loaded.value) && query === loaded.query };
 }
 
@@ -70,6 +71,7 @@ export function homesInView(query, version) {
 const PATH_ZOOM = 17;
 /** In pixels at that zoom: the width of a street along which people live. */
 const STREET_WIDTH = 22;
+const OUTLINE_BELOW_ZOOM = 14;
 /** The colours in drawing order. */
 const TONES = ['unknown', 'served', 'within', 'near', 'gained', 'beyond', 'left', 'far'];
 /** Homes that are too far get a halo, so that they differ from the others by more than their colour. */
@@ -139,6 +141,9 @@ export const homesLayer = memoized(
           // A cell covers its streets, which must show through.
           Object.assign(context, { globalAlpha: shape === 'cell' ? 0.7 : 1, lineWidth: streetWidth });
           context[shape === 'street' ? 'stroke' : 'fill'](path);
+          // Far out, a building is smaller than a pixel, and would fade without an outline.
+          if (shape === 'building' && view.zoom < OUTLINE_BELOW_ZOOM)
+            Object.assign(context, { lineWidth: 0.8 / scale }).stroke(path);
         }
         context.restore();
       },

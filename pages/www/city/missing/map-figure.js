@@ -17,6 +17,9 @@ const EQUATOR_METRES_PER_PIXEL = 156_543;
 let metresPerPixel = 0;
 let timesRestored = 0;
 
+/** Whether the map is so far out that dots and lines of the usual size would hide the homes. */
+export const isFarOut = () => metresPerPixel > 8;
+
 /** @param {import('../../shared/map/streets.js').Box} box */
 export const cornersOf = ({ south, west, north, east }) => [
   { lat: south, lng: west },

@@ -40,11 +40,8 @@ const tables = lazyView(() => import('./table.js'), linePlaceholder);
 const firstUse = lazyView(() => import('./first-use.js'));
 const report = lazyView(() => import('./report.js'));
 
-/**
- * The summary on the page, with the query for its homes. It stays until that of other filters has loaded.
- * @type {{summary: GapSummary, query: string} | undefined}
- */
-let shown;
+/** @type {GapSummary | undefined} */
+let lastSummary;
 
 /**
  * Lists the unmet demand by the remedy that would have met it.
@@ -150,13 +147,14 @@ export function missingPage() {
   if ((people && status.source !== 'file') || (!hasPeople && !kind && !at))
     return firstUse(({ firstUsePage }) => firstUsePage(status));
 
-  const latest = summaries(walkQuery(rules.value.rules.categories.find(each => each.code === kind)?.code));
+  const category = rules.value.rules.categories.find(each => each.code === kind)?.code;
+  const latest = summaries(walkQuery(category));
   if (loadedFor && loadedFor !== status) latest.reload();
   loadedFor = status;
-  if (latest.value) shown = { summary: latest.value, query: walkQuery(latest.value.category) };
-  if (!shown) return html`<main>${loadingOrError(latest)}</main>`;
-  const current = shown;
-  const { summary } = current;
+  const summary = (lastSummary = latest.value ?? lastSummary);
+  if (!summary) return html`<main>${loadingOrError(latest)}</main>`;
+  // The homes load together with their summary, not after it.
+  const current = { summary, query: walkQuery(category ?? summary.category), isStale: !latest.value };
   const state = hasPeople ? currentStudy(summary, Boolean(latest.value)) : undefined;
   if (as === 'report' && hasPeople) return report(({ reportPage }) => reportPage(current, state));
 

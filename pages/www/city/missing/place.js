@@ -11,6 +11,7 @@ import { commonTexts } from '../../shared/i18n.js';
 import { recordNeed } from '../new-project.js';
 import { placeName } from '../place-names.js';
 import { cellAt, cellsOf, setView, spaces } from './data.js';
+import { estimateMark } from './parts.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../shared/map/map.js').Point} Point */
@@ -72,6 +73,7 @@ export function placePart(kind, point) {
           >${cell?.people ? texts.inCell(roundedPeople(cell.people, map)) : map ? texts.nobodyLives : nothing}</small
         >
       </h2>
+      ${map && cell?.people ? estimateMark(map) : nothing}
       <a class="button plain square" href=${viewLink({ at: '' })} aria-label=${texts.close}>${icon('close')}</a>
     </div>
     ${

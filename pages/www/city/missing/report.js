@@ -8,7 +8,7 @@ import { kindName } from '../../shared/rules.js';
 import { viewLink } from '../../shared/url-state.js';
 import { coverageMap } from './coverage-map.js';
 import { chosenDistrict } from './data.js';
-import { letterOf } from './figures.js';
+import { letterOf, pointsOf } from './figures.js';
 import { gapsHeadline, walkOfGap } from './gaps.js';
 import { methodNote, peopleNote } from './method.js';
 import { formatNumber, nameOfPlace } from './parts.js';
@@ -55,13 +55,14 @@ function sitesColumn(study, goal) {
 }
 
 /**
- * @param {{summary: import('./data.js').GapSummary, query: string}} shown
+ * @param {import('./data.js').Shown} shown
  * @param {ReturnType<typeof import('./study.js').currentStudy>} state
  */
 export function reportPage(shown, state) {
   const { summary } = shown;
   const study = state?.study ?? null;
   const gaps = summary.gaps.slice(0, MAX_ROWS);
+  const place = [...gaps.flatMap(gap => pointsOf(gap.outline)), ...(study ? sitesOf(study) : []).map(site => site.point)];
   return html`<main class="gap-report">
     <div class="row wrap gap-controls">
       <a class="button" href=${viewLink({ as: '' })}>${icon('back')}${texts.backToMap}</a>
@@ -73,7 +74,7 @@ export function reportPage(shown, state) {
           <h2 class="say">${texts.reportTitle(kindName(summary.category), summary.minutes)}</h2>
           <small>${[cityName, chosenDistrict(), formatLongDay(localDate(now()))].filter(Boolean).join(' · ')}</small>
         </header>
-        ${coverageMap(shown, { gaps, study, isAfter: false })}
+        ${coverageMap(shown, { gaps, study, isAfter: false, place })}
         <section>
           <h3>${texts.largestGaps}</h3>
           ${gapsHeadline(summary)}

@@ -23,6 +23,11 @@ const PICTURES = {
   bakery: 'bread orange',
   bookshop: 'paper navy',
   tea_coffee: 'cup cocoa',
+  doctor: 'medicine red',
+  school: 'book gold',
+  park: 'parasol leaf',
+  transit_stop: 'car navy',
+  library: 'book plum',
   shared_rooms: 'room sky',
 };
 
