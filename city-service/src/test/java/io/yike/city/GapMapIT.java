@@ -153,6 +153,11 @@ class GapMapIT extends MappedCityTestBase {
         assertThat(summary.path("gaps").findValuesAsString("people")).containsExactly("900", "500");
         assertThat(summary.at("/gaps/0/name").asString()).matches("(Street|Avenue) \\d+");
         assertThat(summary.at("/gaps/0/minutes").asInt()).isBetween(27, 35);
+        assertThat(get("/v1/homes?" + QUERY + "&" + around(2_300, 60))
+                        .path("homes")
+                        .findValuesAsString("people"))
+                .as("the homes of the next cell")
+                .containsOnly("0");
         assertThat(get("/v1/population").path("districts").toString()).isEqualTo("[\"Centre\",\"North\",\"South\"]");
         assertThat(get("/v1/gap-summary?district=South&" + QUERY).path("gaps").findValuesAsString("people"))
                 .containsExactly("500");

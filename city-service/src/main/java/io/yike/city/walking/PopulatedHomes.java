@@ -7,6 +7,7 @@ import io.yike.city.walking.Population.PopulatedCell;
 import io.yike.osm.Box;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,7 +50,7 @@ public record PopulatedHomes(List<Home> homes, List<PopulatedCell> people, List<
         Map<Cell, List<Home>> byCell = byCell(mapHomes);
         List<Home> homes = new ArrayList<>();
         List<PopulatedCell> people = new ArrayList<>();
-        for (PopulatedCell cell : cells) {
+        for (PopulatedCell cell : withNeighbours(cells)) {
             List<Home> inCell = byCell.get(cell.cell());
             if (inCell == null) {
                 inCell = cell.people() == 0 ? List.of() : List.of(whole(cell.cell(), cell.centroid(), 1));
@@ -64,6 +65,22 @@ public record PopulatedHomes(List<Home> homes, List<PopulatedCell> people, List<
         }
         return new PopulatedHomes(
                 homes, people, homes.stream().map(Home::centre).toList());
+    }
+
+    /// Adds the cells around the populated ones, without people. A file whose points are farther apart than the cells
+    /// would otherwise leave holes in the map.
+    private static Collection<PopulatedCell> withNeighbours(List<PopulatedCell> cells) {
+        Map<Cell, PopulatedCell> all = new TreeMap<>();
+        cells.forEach(cell -> all.put(cell.cell(), cell));
+        for (PopulatedCell cell : cells) {
+            for (int row = -1; row <= 1; row++) {
+                for (int column = -1; column <= 1; column++) {
+                    Cell next = new Cell(cell.cell().row() + row, cell.cell().column() + column);
+                    all.putIfAbsent(next, new PopulatedCell(next, cell.centroid(), 0, cell.district(), cell.isEstimated()));
+                }
+            }
+        }
+        return all.values();
     }
 
     private static Map<Cell, List<Home>> byCell(List<Home> homes) {
