@@ -69,7 +69,8 @@ class EndingsIT extends AtTheDesk {
 
         ok(edit("/v1/facilities/" + facility.id, retired, 1));
 
-        assertThat(events.await("booking.cancelled.v1", held).path("data").has("reason")).isFalse();
+        assertThat(events.await("booking.cancelled.v1", held).path("data").has("reason"))
+                .isFalse();
     }
 
     @Test

@@ -50,7 +50,8 @@ final class ExpectedBooking {
 
     /// Checks the new events, and then adopts the API's current view of the booking.
     void apply(List<JsonNode> events, JsonNode current, Cause cause, Instant now) {
-        isOffered |= events.stream().anyMatch(event -> event.path("type").asString().equals("booking.offered.v1"));
+        isOffered |=
+                events.stream().anyMatch(event -> event.path("type").asString().equals("booking.offered.v1"));
         boolean endsMereHold = isMereHold() && current.path("state").asString().equals("cancelled");
         if ((cause == Cause.KEEPER || cause == Cause.CLOSURE) && !endsMereHold) {
             checkChangeByStaff(events, current);

@@ -27,7 +27,11 @@ class FreeTextErasureIT extends AtHome {
     void erasesEveryFreeText() {
         var markers = new ErasureMarkers("booking-service", jdbc);
         String facilityPath = "/v1/facilities/" + facility.id;
-        assertThat(asAnn.post(facilityPath + "/membership-requests", Map.of("name", markers.text("requestFacilityMembership.name"))).status()).isLessThan(300);
+        assertThat(asAnn.post(
+                                facilityPath + "/membership-requests",
+                                Map.of("name", markers.text("requestFacilityMembership.name")))
+                        .status())
+                .isLessThan(300);
         markers.noteStored();
         ok(keeper.put(facilityPath + "/members/" + ann, Map.of("groups", List.of(markers.text("setMember.groups")))));
         askForStalls(markers);
@@ -41,7 +45,13 @@ class FreeTextErasureIT extends AtHome {
                 "resident.erased.v1",
                 erasureId,
                 1,
-                Map.of("erasureId", erasureId, "residentId", ann, "erasedAt", clock.instant().toString()));
+                Map.of(
+                        "erasureId",
+                        erasureId,
+                        "residentId",
+                        ann,
+                        "erasedAt",
+                        clock.instant().toString()));
         events.await("resident.forgotten_by_booking.v1", erasureId);
 
         markers.assertAllErased();
@@ -59,12 +69,21 @@ class FreeTextErasureIT extends AtHome {
         UUID stalls = facility.create(profile);
         facility.unit(stalls, "1");
         Map<String, Object> request = TestFacility.booking(hours(6), hours(7), stalls);
-        request.putAll(Map.of("residentName", markers.text("createBooking.residentName"), "sign", markers.text("createBooking.sign")));
-        String single = "/v1/bookings/" + ok(asAnn.post("/v1/bookings", request)).text("/bookingId");
+        request.putAll(Map.of(
+                "residentName",
+                markers.text("createBooking.residentName"),
+                "sign",
+                markers.text("createBooking.sign")));
+        String single =
+                "/v1/bookings/" + ok(asAnn.post("/v1/bookings", request)).text("/bookingId");
         ok(asAnn.post(single + "/confirm", NOTHING));
         ok(keeper.post(single + "/refuse", Map.of("reason", "other", "note", markers.text("refuseBooking.note"))));
 
-        request.putAll(Map.of("residentName", markers.text("createSeries.booking.residentName"), "sign", markers.text("createSeries.booking.sign")));
+        request.putAll(Map.of(
+                "residentName",
+                markers.text("createSeries.booking.residentName"),
+                "sign",
+                markers.text("createSeries.booking.sign")));
         String series = "/v1/booking-series/" + series(request).text("/seriesId");
         ok(asAnn.post(series + "/confirm", NOTHING));
         ok(keeper.post(series + "/refuse", Map.of("reason", "other", "note", markers.text("refuseSeries.note"))));
@@ -82,7 +101,8 @@ class FreeTextErasureIT extends AtHome {
 
     private void visit(ErasureMarkers markers) {
         series(visitRequest(8, markers, "createSeries.booking"));
-        UUID id = UUID.fromString(ok(asAnn.post("/v1/bookings", visitRequest(2, markers, "createBooking"))).text("/bookingId"));
+        UUID id = UUID.fromString(ok(asAnn.post("/v1/bookings", visitRequest(2, markers, "createBooking")))
+                .text("/bookingId"));
         ok(asAnn.post(path(id) + "/confirm", Map.of("payAtCounter", true)));
         at(0);
         ok(keeper.post(path(id) + "/visit/departure", Map.of("workerName", markers.text("departForVisit.workerName"))));
@@ -107,15 +127,28 @@ class FreeTextErasureIT extends AtHome {
                 "photo", markers.text("takeBack.units.photo"),
                 "note", markers.text("takeBack.units.note"));
         ok(keeper.post(path(id) + "/take-back", Map.of("units", List.of(returned))));
-        ok(keeper.post(path(id) + "/damages", Map.of(
-                "description", markers.text("reportDamage.description"),
-                "photo", markers.text("reportDamage.photo"),
-                "photoIds", markers.photos("reportDamage.photoIds"))));
+        ok(keeper.post(
+                path(id) + "/damages",
+                Map.of(
+                        "description", markers.text("reportDamage.description"),
+                        "photo", markers.text("reportDamage.photo"),
+                        "photoIds", markers.photos("reportDamage.photoIds"))));
         adjust(id, markers.text("adjustBooking.reason"));
         return id;
     }
 
     private void adjust(UUID id, String reason) {
-        ok(api.as(Tokens.operator()).post(path(id) + "/adjustments", Map.of("from", "city", "to", "facility:" + facility.id, "amount", TestFacility.yuan(400), "reason", reason)));
+        ok(api.as(Tokens.operator())
+                .post(
+                        path(id) + "/adjustments",
+                        Map.of(
+                                "from",
+                                "city",
+                                "to",
+                                "facility:" + facility.id,
+                                "amount",
+                                TestFacility.yuan(400),
+                                "reason",
+                                reason)));
     }
 }

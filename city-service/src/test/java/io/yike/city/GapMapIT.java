@@ -88,7 +88,10 @@ class GapMapIT extends MappedCityTestBase {
         assertThat(population.path("people").asInt()).isEqualTo(50_000);
         assertThat(population.at("/map/method").asString()).isEqualTo("buildings");
         JsonNode summary = get("/v1/gap-summary?" + QUERY);
-        assertThat(summary.path("people").valueStream().mapToInt(JsonNode::asInt).sum())
+        assertThat(summary.path("people")
+                        .valueStream()
+                        .mapToInt(JsonNode::asInt)
+                        .sum())
                 .isEqualTo(50_000);
         assertThat(summary.at("/categories/0/outlets").asInt()).isPositive();
         JsonNode close = get("/v1/homes?" + QUERY + "&" + around(0, 100));
@@ -185,7 +188,8 @@ class GapMapIT extends MappedCityTestBase {
         assertThat(study.at("/remainingGap/people").asInt()).isEqualTo(500);
         String studyId = study.path("studyId").asString();
         assertThat(get("/v1/site-studies/" + studyId)).isEqualTo(study);
-        JsonNode homes = get("/v1/homes?studyId=" + studyId + "&" + around(0, 3_000)).path("homes");
+        JsonNode homes =
+                get("/v1/homes?studyId=" + studyId + "&" + around(0, 3_000)).path("homes");
         assertThat(people(homes, home -> home.path("site").asInt(0) == 1)).isEqualTo(900);
         assertThat(homes.findValuesAsString("bandAfter")).isSubsetOf("near", "within");
         assertThat(study(Map.of("candidates", "streets", "aim", "walk"))
@@ -196,7 +200,15 @@ class GapMapIT extends MappedCityTestBase {
         ApiResponse need = city.operator()
                 .post(
                         "/v1/projects",
-                        Map.of("category", "supermarket", "title", "Shop", "point", site.path("point"), "studyId", studyId));
+                        Map.of(
+                                "category",
+                                "supermarket",
+                                "title",
+                                "Shop",
+                                "point",
+                                site.path("point"),
+                                "studyId",
+                                studyId));
         assertThat(need.json().at("/point/lat").asDouble()).isCloseTo(lat(2_000), within(0.003));
     }
 

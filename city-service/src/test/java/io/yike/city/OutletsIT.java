@@ -51,8 +51,7 @@ class OutletsIT extends CityTestBase {
     void importsFindsAndEditsASecondName() {
         Map<String, Object> point = CityFixture.point(-41_000);
         String there = "lat=%s&lng=%s".formatted(point.get("lat"), point.get("lng"));
-        String file =
-                "网点名称,英文名称,业态,纬度,经度\n苓叶药房,Sorrel Óptica,药店,%s,%s\n".formatted(point.get("lat"), point.get("lng"));
+        String file = "网点名称,英文名称,业态,纬度,经度\n苓叶药房,Sorrel Óptica,药店,%s,%s\n".formatted(point.get("lat"), point.get("lng"));
         assertThat(city.operator()
                         .post("/v1/outlet-imports?datum=wgs84", file, "text/csv")
                         .text("/added"))

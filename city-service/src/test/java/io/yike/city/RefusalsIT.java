@@ -35,13 +35,19 @@ class RefusalsIT extends CityTestBase {
         ApiClient operator = city.operator();
 
         assertThat(operator.get("/v1/population").json().has("map")).isFalse();
-        assertThat(operator.post("/v1/population-estimates", Map.of("people", 100)).code()).isEqualTo("homes_unknown");
-        assertThat(operator.post("/v1/site-studies", Map.of("category", "bakery", "count", 1, "candidates", "streets")).code())
+        assertThat(operator.post("/v1/population-estimates", Map.of("people", 100))
+                        .code())
+                .isEqualTo("homes_unknown");
+        assertThat(operator.post("/v1/site-studies", Map.of("category", "bakery", "count", 1, "candidates", "streets"))
+                        .code())
                 .isEqualTo("no_space");
 
         city.importPopulation(100, 200);
 
-        assertThat(operator.get("/v1/homes?category=bakery&bbox=121,31,122,32").json().path("homes").findValuesAsString("shape"))
+        assertThat(operator.get("/v1/homes?category=bakery&bbox=121,31,122,32")
+                        .json()
+                        .path("homes")
+                        .findValuesAsString("shape"))
                 .containsExactly("cell", "cell");
     }
 

@@ -126,8 +126,13 @@ class WishesIT extends CityTestBase {
         city.circle("erased");
         UUID other = city.wish(UUID.randomUUID(), "fitness", 50);
         city.operator().post("/v1/wishes/" + other + "/merge", Map.of("into", wish.text("/wishId")));
-        events.await("wish.answered.v1", event -> event.at("/data/residentId").asString().equals(resident.toString()));
-        city.as(resident).post("/v1/surveys/" + city.surveyOf("erased") + "/answers", Map.of("satisfied", true, "comment", markers.text("answerSurvey.comment")));
+        events.await(
+                "wish.answered.v1",
+                event -> event.at("/data/residentId").asString().equals(resident.toString()));
+        city.as(resident)
+                .post(
+                        "/v1/surveys/" + city.surveyOf("erased") + "/answers",
+                        Map.of("satisfied", true, "comment", markers.text("answerSurvey.comment")));
         markers.assertAllStored();
 
         UUID erasureId = UUID.randomUUID();
@@ -136,7 +141,13 @@ class WishesIT extends CityTestBase {
                 "resident.erased.v1",
                 erasureId,
                 1,
-                Map.of("erasureId", erasureId, "residentId", resident, "erasedAt", clock.instant().toString()));
+                Map.of(
+                        "erasureId",
+                        erasureId,
+                        "residentId",
+                        resident,
+                        "erasedAt",
+                        clock.instant().toString()));
         events.await("resident.forgotten_by_city.v1", erasureId);
 
         markers.assertAllErased();

@@ -45,7 +45,8 @@ class FreeTextTest {
     private static void addNames(JsonNode fieldsByOwner, List<String> names) {
         fieldsByOwner
                 .properties()
-                .forEach(owner -> owner.getValue().forEach(field -> names.add(owner.getKey() + "." + field.asString())));
+                .forEach(
+                        owner -> owner.getValue().forEach(field -> names.add(owner.getKey() + "." + field.asString())));
     }
 
     private static Set<String> fieldsOfContracts() {
@@ -68,7 +69,11 @@ class FreeTextTest {
 
     private static void collect(String file, JsonNode schema, String name, Set<String> fields) {
         if (schema.has("$ref")) {
-            collect(Contracts.fileOf(file, schema.get("$ref").asString()), CONTRACTS.follow(file, schema), name, fields);
+            collect(
+                    Contracts.fileOf(file, schema.get("$ref").asString()),
+                    CONTRACTS.follow(file, schema),
+                    name,
+                    fields);
             return;
         }
         schema.path("properties")

@@ -356,17 +356,40 @@ class CorrectionsIT extends Journey {
         town.step(courier, deliveryId, "arrive-at-dropoff");
         clock.advance(Duration.ofMinutes(5));
         town.reportPosition(courier);
-        town.step(courier, deliveryId, "fail", Map.of("reason", "wrong_address", "calledAt", clock.instant().toString()));
-        String incident = events.await("delivery.incident_raised.v1", deliveryId).at("/data/incidentId").asString();
+        town.step(
+                courier,
+                deliveryId,
+                "fail",
+                Map.of("reason", "wrong_address", "calledAt", clock.instant().toString()));
+        String incident = events.await("delivery.incident_raised.v1", deliveryId)
+                .at("/data/incidentId")
+                .asString();
         ApiClient operator = town.operator();
-        operator.post("/v1/incidents/" + incident + "/resolve", Map.of("decision", "keep_going", "note", markers.text("resolveIncident.note")));
-        operator.post(path(deliveryId, "/undo"), Map.of("state", "at_dropoff", "note", markers.text("undoDeliveryStep.note")));
+        operator.post(
+                "/v1/incidents/" + incident + "/resolve",
+                Map.of("decision", "keep_going", "note", markers.text("resolveIncident.note")));
+        operator.post(
+                path(deliveryId, "/undo"),
+                Map.of("state", "at_dropoff", "note", markers.text("undoDeliveryStep.note")));
         handOver(deliveryId, Town.cash());
-        operator.post(path(deliveryId, "/correct-payment"), Map.of("method", "card_at_door", "note", markers.text("correctDeliveryPayment.note")));
+        operator.post(
+                path(deliveryId, "/correct-payment"),
+                Map.of("method", "card_at_door", "note", markers.text("correctDeliveryPayment.note")));
         markers.assertAllStored();
 
         UUID erasureId = UUID.randomUUID();
-        sender.send("/order-service", "resident.erased.v1", erasureId, 1, Map.of("erasureId", erasureId, "residentId", town.residentId, "erasedAt", clock.instant().toString()));
+        sender.send(
+                "/order-service",
+                "resident.erased.v1",
+                erasureId,
+                1,
+                Map.of(
+                        "erasureId",
+                        erasureId,
+                        "residentId",
+                        town.residentId,
+                        "erasedAt",
+                        clock.instant().toString()));
         events.await("resident.forgotten_by_dispatch.v1", erasureId);
 
         markers.assertAllErased();

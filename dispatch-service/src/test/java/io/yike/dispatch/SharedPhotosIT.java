@@ -119,7 +119,9 @@ class SharedPhotosIT extends Journey {
         release("booking", ofAgent, false);
         release("recycling", ofStaff, true);
 
-        Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> statusOf(ofAgent) == 404 && statusOf(ofStaff) == 404);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(15))
+                .until(() -> statusOf(ofAgent) == 404 && statusOf(ofStaff) == 404);
         assertThat(statusOf(ofStore)).isEqualTo(200);
     }
 
@@ -129,6 +131,11 @@ class SharedPhotosIT extends Journey {
 
     private void release(String service, ApiResponse photo, boolean isAttachedByStaff) {
         String photoId = photo.text("/photoId");
-        sender.send("/" + service + "-service", "photo.released_by_" + service + ".v1", photoId, 1, Map.of("photoId", photoId, "attachedByStaff", isAttachedByStaff));
+        sender.send(
+                "/" + service + "-service",
+                "photo.released_by_" + service + ".v1",
+                photoId,
+                1,
+                Map.of("photoId", photoId, "attachedByStaff", isAttachedByStaff));
     }
 }

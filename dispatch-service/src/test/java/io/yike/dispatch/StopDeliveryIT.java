@@ -43,10 +43,18 @@ class StopDeliveryIT extends Journey {
     @Test
     void anEventHasTheActorOfTheOneThatCausedItOrNone() {
         UUID orderId = UUID.randomUUID();
-        sender.send(UUID.randomUUID(), "/order-service", "order.accepted.v1", orderId, 1, town.acceptance(orderId), "store");
+        sender.send(
+                UUID.randomUUID(),
+                "/order-service",
+                "order.accepted.v1",
+                orderId,
+                1,
+                town.acceptance(orderId),
+                "store");
 
         assertThat(List.of(town.created(orderId), town.accepted()))
-                .extracting(id -> events.await("delivery.created.v1", id).path("actor").asString("unknown"))
+                .extracting(id ->
+                        events.await("delivery.created.v1", id).path("actor").asString("unknown"))
                 .containsExactly("store", "unknown");
     }
 
@@ -101,7 +109,9 @@ class StopDeliveryIT extends Journey {
     }
 
     private ApiResponse stop(UUID orderId, Map<String, Object> request) {
-        return api.as(Tokens.service()).withHeader(Actors.HEADER, "resident").put("/v1/delivery-stops/" + orderId, request);
+        return api.as(Tokens.service())
+                .withHeader(Actors.HEADER, "resident")
+                .put("/v1/delivery-stops/" + orderId, request);
     }
 
     private ApiResponse handOver(UUID courierId, UUID deliveryId, String code) {

@@ -197,7 +197,9 @@ class CityTest {
     }
 
     private String version() {
-        return gateway.get("/resident/").body().replaceAll("(?s).*\"/([0-9a-f]{16})/bundled/resident/bundle\\.css.*", "$1");
+        return gateway.get("/resident/")
+                .body()
+                .replaceAll("(?s).*\"/([0-9a-f]{16})/bundled/resident/bundle\\.css.*", "$1");
     }
 
     @Test

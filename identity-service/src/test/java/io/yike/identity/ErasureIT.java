@@ -128,15 +128,50 @@ class ErasureIT {
     void erasesEveryFreeText() {
         var markers = new ErasureMarkers("identity-service", jdbc);
         String phone = "+861391" + (1_000_000 + Math.floorMod(residentId.hashCode(), 9_000_000));
-        String codeId = api.post("/v1/codes", Map.of("purpose", "sign_up", "contact", Map.of("phone", phone))).text("/codeId");
-        ApiResponse account = api.post("/v1/sign-ups", Map.of("codeId", codeId, "code", SimulatedServices.code(codeId), "displayName", markers.text("signUp.displayName")));
+        String codeId = api.post("/v1/codes", Map.of("purpose", "sign_up", "contact", Map.of("phone", phone)))
+                .text("/codeId");
+        ApiResponse account = api.post(
+                "/v1/sign-ups",
+                Map.of(
+                        "codeId",
+                        codeId,
+                        "code",
+                        SimulatedServices.code(codeId),
+                        "displayName",
+                        markers.text("signUp.displayName")));
         UUID resident = UUID.fromString(account.text("/residentId"));
-        String userId = identity.operator().post("/v1/users", Map.of("username", "user-" + residentId, "password", IdentityFixtures.PASSWORD, "displayName", markers.text("createUser.displayName"))).text("/id");
+        String userId = identity.operator()
+                .post(
+                        "/v1/users",
+                        Map.of(
+                                "username",
+                                "user-" + residentId,
+                                "password",
+                                IdentityFixtures.PASSWORD,
+                                "displayName",
+                                markers.text("createUser.displayName")))
+                .text("/id");
         identity.grant("user", userId, "resident", "resident:" + resident);
         markers.noteStored();
-        identity.operator().withHeader("If-Match", "\"1\"").put("/v1/users/" + userId, Map.of("disabled", false, "displayName", markers.text("editUser.displayName")));
-        identity.operator().post("/v1/invitations", Map.of("role", "resident", "party", "resident:" + resident, "label", markers.text("createInvitation.label")));
-        api.as(Tokens.caller(Role.AGENT)).post("/v1/mandates", Map.of("residentId", resident, "residentName", markers.text("createMandate.residentName")));
+        identity.operator()
+                .withHeader("If-Match", "\"1\"")
+                .put(
+                        "/v1/users/" + userId,
+                        Map.of("disabled", false, "displayName", markers.text("editUser.displayName")));
+        identity.operator()
+                .post(
+                        "/v1/invitations",
+                        Map.of(
+                                "role",
+                                "resident",
+                                "party",
+                                "resident:" + resident,
+                                "label",
+                                markers.text("createInvitation.label")));
+        api.as(Tokens.caller(Role.AGENT))
+                .post(
+                        "/v1/mandates",
+                        Map.of("residentId", resident, "residentName", markers.text("createMandate.residentName")));
         markers.assertAllStored();
 
         erase(resident);

@@ -76,7 +76,11 @@ class IdentityAccessIT {
                 (call, mine) -> call.get("/v1/organisations?limit=200").shows(mine.id()));
         ofOrganisation(walk, identity, "getOrganisation", (call, mine) -> call.get("/v1/organisations/" + mine.id()));
         walk.on("getOrganisation")
-                .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/organisations/" + identity.organisation("platform").id()));
+                .as(
+                        Role.SERVICE,
+                        () -> by(Tokens.service())
+                                .get("/v1/organisations/"
+                                        + identity.organisation("platform").id()));
     }
 
     private void clients(AccessWalk walk, IdentityFixtures identity) {

@@ -198,12 +198,24 @@ class AccountsIT extends MoneyJourney {
                             'detail', jsonb_set(detail, '{acceptance,promiseAt}', to_jsonb(:old::text)))) twin
                         where orders.id = :id
                         """)
-                .params(Map.of("id", late, "store", careless, "recent", secondsFromNow(-300 * 86_400), "old", secondsFromNow(-301 * 86_400)))
+                .params(Map.of(
+                        "id",
+                        late,
+                        "store",
+                        careless,
+                        "recent",
+                        secondsFromNow(-300 * 86_400),
+                        "old",
+                        secondsFromNow(-301 * 86_400)))
                 .update();
         try {
-            assertThat(overview().path("attention").findValuesAsString("orderId")).hasSize(100).contains(late.toString());
+            assertThat(overview().path("attention").findValuesAsString("orderId"))
+                    .hasSize(100)
+                    .contains(late.toString());
         } finally {
-            jdbc.sql("delete from orders where store_id = :store").param("store", careless).update();
+            jdbc.sql("delete from orders where store_id = :store")
+                    .param("store", careless)
+                    .update();
             handedOver(late, null, 400, 0);
         }
     }

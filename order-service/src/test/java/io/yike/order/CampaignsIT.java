@@ -87,8 +87,12 @@ class CampaignsIT extends CouponJourney {
 
     @Test
     void refusesAPayerThatIsNoActivePlatform() {
-        for (var answer : List.of(aResponse().withStatus(404), okJson("{\"kind\": \"fleet\"}"), okJson("{\"kind\": \"platform\", \"retiredAt\": \"2026-01-01T00:00:00Z\"}"))) {
-            otherServices.stubFor(get(urlPathEqualTo("/v1/organisations/" + platformId)).willReturn(answer));
+        for (var answer : List.of(
+                aResponse().withStatus(404),
+                okJson("{\"kind\": \"fleet\"}"),
+                okJson("{\"kind\": \"platform\", \"retiredAt\": \"2026-01-01T00:00:00Z\"}"))) {
+            otherServices.stubFor(
+                    get(urlPathEqualTo("/v1/organisations/" + platformId)).willReturn(answer));
 
             assertThat(creating(asOperator(), vouchers())).isEqualTo("organisation_unknown payer");
             assertThat(asOperator().post("/v1/programmes", meals()).code()).isEqualTo("organisation_unknown");

@@ -76,8 +76,12 @@ class CorrectionsIT extends MoneyJourney {
         stopResponds(orderId, "{\"outcome\": \"stopped\", \"deliveryId\": \"" + deliveryId + "\"}");
 
         var soldOut = Map.of("reason", "item_sold_out", "lines", List.of(1));
-        assertThat(api.as(store).post("/v1/orders/" + orderId + "/pass-on", soldOut).status()).isEqualTo(204);
-        assertThat(published.await("order.passed_on.v1", orderId).at("/data/soldOutLines")).hasToString("[1]");
+        assertThat(api.as(store)
+                        .post("/v1/orders/" + orderId + "/pass-on", soldOut)
+                        .status())
+                .isEqualTo(204);
+        assertThat(published.await("order.passed_on.v1", orderId).at("/data/soldOutLines"))
+                .hasToString("[1]");
         assertThat(passOn(orderId).status()).as("a second tap").isEqualTo(204);
         sendDeliveryEvent("delivery.cancelled.v1", deliveryId, orderId, Map.of("reason", "passed_on"));
         settled(orderId, "delivery.cancelled");
@@ -144,7 +148,9 @@ class CorrectionsIT extends MoneyJourney {
         assertThat(fen(asOperator().get("/v1/accounts/" + fleetParty).json(), "cashHeld"))
                 .isEqualTo(2900);
         // The status does not wait for the payment's step.
-        jdbc.sql("update payment set state = 'capturing', step_due_at = '9999-01-01' where order_id = :id").param("id", orderId).update();
+        jdbc.sql("update payment set state = 'capturing', step_due_at = '9999-01-01' where order_id = :id")
+                .param("id", orderId)
+                .update();
         assertThat(order(orderId).at("/payment/status").asString()).isEqualTo("collected");
         assertThat(fen(money(orderId), "unpaid")).isZero();
     }

@@ -207,10 +207,14 @@ class CouponLedgerIT extends CouponJourney {
 
     @ParameterizedTest
     @CsvSource({"1, '1,2', 0", "1, '2', 3800", ", '1,2', 0", ", '1', 1900"})
-    void aStoreReturnsTheCompensationForGoodsThatItRestocks(@Nullable String refundedItem, String restocked, long kept) {
+    void aStoreReturnsTheCompensationForGoodsThatItRestocks(
+            @Nullable String refundedItem, String restocked, long kept) {
         UUID orderId = broughtBack(packedAs(placed(vouchers()), List.of(RICE, MILKS)), "resident");
         Map<String, Object> refund = Map.of("reason", "goodwill", "bearer", "city");
-        refundedAsPreviewed(asOperator(), orderId, refundedItem == null ? refund : with(refund, "items", List.of(Map.of("itemId", refundedItem))));
+        refundedAsPreviewed(
+                asOperator(),
+                orderId,
+                refundedItem == null ? refund : with(refund, "items", List.of(Map.of("itemId", refundedItem))));
         assertThat(posted(orderId, SHOP, "compensation")).isEqualTo(refundedItem == null ? 5700 : 3800);
 
         expect(200, api.as(store).post("/v1/orders/" + orderId + "/resale", "{\"lines\": [" + restocked + "]}"));

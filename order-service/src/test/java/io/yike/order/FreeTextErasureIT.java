@@ -25,7 +25,8 @@ class FreeTextErasureIT extends ProgrammeJourney {
     void erasesEveryFreeText() {
         var markers = new ErasureMarkers("order-service", jdbc);
         String members = members(programme(meals()));
-        String residentId = expect(201, asPlatform().post(members, member(markers, "addProgrammeMember"))).text("/residentId");
+        String residentId = expect(201, asPlatform().post(members, member(markers, "addProgrammeMember")))
+                .text("/residentId");
         markers.noteStored();
         expect(200, asPlatform().put(members + "/" + residentId, member(markers, "saveProgrammeMember")));
         Caller resident = Tokens.caller(Role.RESIDENT, "resident:" + residentId);
@@ -33,17 +34,51 @@ class FreeTextErasureIT extends ProgrammeJourney {
         UUID orderId = packed(resident, order(markers));
         String order = "/v1/orders/" + orderId;
         markers.noteStored();
-        expect(200, buyer.withHeader("If-Match", "\"1\"").put(order + "/hand-over", Map.of("recipient", recipient(markers, "editHandOver"), "address", markers.text("editHandOver.address"))));
+        expect(
+                200,
+                buyer.withHeader("If-Match", "\"1\"")
+                        .put(
+                                order + "/hand-over",
+                                Map.of(
+                                        "recipient",
+                                        recipient(markers, "editHandOver"),
+                                        "address",
+                                        markers.text("editHandOver.address"))));
         handedOver(orderId, null, 400, 0);
         expect(200, buyer.put(order + "/invoice", invoice(markers, "requestInvoice")));
-        String rating = "/v1/ratings/" + buyer.put(order + "/rating", Map.of("stars", 1, "comment", markers.text("rateOrder.comment"))).text("/ratingId");
+        String rating = "/v1/ratings/"
+                + buyer.put(order + "/rating", Map.of("stars", 1, "comment", markers.text("rateOrder.comment")))
+                        .text("/ratingId");
         markers.noteStored();
         buyer.put(rating, Map.of("stars", 2, "comment", markers.text("editRating.comment")));
-        api.as(Tokens.caller(Role.STORE, "store:" + STORE)).put(rating + "/reply", Map.of("text", markers.text("replyToRating.text")));
-        String claim = buyer.post(order + "/refund-claims", Map.of("reason", "item_damaged", "note", markers.text("claimRefund.note"), "photoIds", markers.photos("claimRefund.photoIds"))).text("/claimId");
-        expect(200, asOperator().post("/v1/refund-claims/" + claim + "/decision", Map.of("decision", "declined", "answer", markers.text("decideRefundClaim.answer"))));
+        api.as(Tokens.caller(Role.STORE, "store:" + STORE))
+                .put(rating + "/reply", Map.of("text", markers.text("replyToRating.text")));
+        String claim = buyer.post(
+                        order + "/refund-claims",
+                        Map.of(
+                                "reason",
+                                "item_damaged",
+                                "note",
+                                markers.text("claimRefund.note"),
+                                "photoIds",
+                                markers.photos("claimRefund.photoIds")))
+                .text("/claimId");
+        expect(
+                200,
+                asOperator()
+                        .post(
+                                "/v1/refund-claims/" + claim + "/decision",
+                                Map.of("decision", "declined", "answer", markers.text("decideRefundClaim.answer"))));
         ApiClient retrying = asOperator().withHeader("Idempotency-Key", "adjust-" + orderId);
-        Map<String, Object> adjustment = Map.of("from", "city", "to", "store:" + STORE, "amount", yuan(100), "reason", markers.text("adjustOrder.reason"));
+        Map<String, Object> adjustment = Map.of(
+                "from",
+                "city",
+                "to",
+                "store:" + STORE,
+                "amount",
+                yuan(100),
+                "reason",
+                markers.text("adjustOrder.reason"));
         expect(201, retrying.post(order + "/adjustments", adjustment));
         markers.assertAllStored();
 
@@ -66,7 +101,12 @@ class FreeTextErasureIT extends ProgrammeJourney {
     private static Map<String, Object> order(ErasureMarkers markers) {
         Map<String, Object> order = delivery();
         order.putAll(Map.of(
-                "destination", Map.of("point", Map.of("lat", 31.2304, "lng", 121.4737), "address", markers.text("placeOrder.destination.address")),
+                "destination",
+                        Map.of(
+                                "point",
+                                Map.of("lat", 31.2304, "lng", 121.4737),
+                                "address",
+                                markers.text("placeOrder.destination.address")),
                 "recipient", recipient(markers, "placeOrder"),
                 "payer", Map.of("name", markers.text("placeOrder.payer.name"), "phone", PHONE),
                 "invoice", invoice(markers, "placeOrder.invoice")));
@@ -74,7 +114,13 @@ class FreeTextErasureIT extends ProgrammeJourney {
     }
 
     private static Map<String, Object> recipient(ErasureMarkers markers, String operation) {
-        return Map.of("name", markers.text(operation + ".recipient.name"), "phone", PHONE, "note", markers.text(operation + ".recipient.note"));
+        return Map.of(
+                "name",
+                markers.text(operation + ".recipient.name"),
+                "phone",
+                PHONE,
+                "note",
+                markers.text(operation + ".recipient.note"));
     }
 
     private static Map<String, Object> invoice(ErasureMarkers markers, String field) {
@@ -82,6 +128,12 @@ class FreeTextErasureIT extends ProgrammeJourney {
     }
 
     private static Map<String, Object> member(ErasureMarkers markers, String operation) {
-        return Map.of("name", markers.text(operation + ".name"), "reference", markers.text(operation + ".reference"), "household", markers.text(operation + ".household"));
+        return Map.of(
+                "name",
+                markers.text(operation + ".name"),
+                "reference",
+                markers.text(operation + ".reference"),
+                "household",
+                markers.text(operation + ".household"));
     }
 }

@@ -129,7 +129,8 @@ abstract class Journey {
                 """)));
         otherServices.stubFor(
                 any(urlPathMatching("/v1/delivery-stops/[^/]+")).willReturn(okJson("{\"outcome\": \"stopped\"}")));
-        otherServices.stubFor(get(urlPathMatching("/v1/organisations/[^/]+")).willReturn(okJson("{\"kind\": \"platform\"}")));
+        otherServices.stubFor(
+                get(urlPathMatching("/v1/organisations/[^/]+")).willReturn(okJson("{\"kind\": \"platform\"}")));
         provider.stubFor(any(anyUrl()).willReturn(aResponse().withTransformers(SimulatedProvider.NAME)));
         stores.stubFor(post(urlPathEqualTo("/v1/serviceability")).willReturn(okJson("""
                 {"serviceable": true, "storeId": "%s", "distanceMetres": 420, "promiseSeconds": 540, "candidates": []}

@@ -365,12 +365,13 @@ class OrderJourneyIT extends Journey {
     @Test
     void releasesThePaymentWhenTheStoreCancels() {
         UUID orderId = ready(delivery());
-        ApiResponse cancelled =
-                api.as(store).post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "item_sold_out", "lines", List.of(2, 2)));
+        ApiResponse cancelled = api.as(store)
+                .post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "item_sold_out", "lines", List.of(2, 2)));
 
         awaitField(orderId, "/payment/status", "released");
 
-        assertThat(published.await("order.cancelled.v1", orderId).at("/data/soldOutLines")).hasToString("[2]");
+        assertThat(published.await("order.cancelled.v1", orderId).at("/data/soldOutLines"))
+                .hasToString("[2]");
         assertThat(cancelled.json().at("/fault").asString()).isEqualTo("store");
     }
 

@@ -183,7 +183,8 @@ class CourierPageTest extends PageTest {
         platform.courier.assignDelivery("at_pickup");
         Page page = openCourierApp();
         assertThat(page.getByText("骑手取货码")).isVisible();
-        page.waitForCondition(() -> (boolean) page.evaluate("[...document.styleSheets].some(each => each.href?.endsWith('closing.css'))"));
+        page.waitForCondition(() ->
+                (boolean) page.evaluate("[...document.styleSheets].some(each => each.href?.endsWith('closing.css'))"));
         platform.isDisconnected = true;
         type(page, "000000");
         press(page, "我已到达");

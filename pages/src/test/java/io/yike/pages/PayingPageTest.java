@@ -115,8 +115,12 @@ class PayingPageTest extends PageTest {
         api.stub("GET " + BOOKING, booking("").replace("'facilityId'", "'seriesId': 's1', 'facilityId'"));
         String date = "{'start': '%s', 'end': '%s', 'state': '%%s'}".formatted(in(3000), in(3120));
         String held = date.formatted("held");
-        api.stub("GET /v1/booking-series/s1", "{'occurrences': [%s, %s, %s, %s]}".formatted(held, held, date.formatted("cancelled"), held));
-        api.stub("GET " + BOOKING + "/checkouts", "{'due': %s, 'until': '%s', 'ways': %s, 'items': []}".formatted(yuan(3 * 3360), in(9), WAYS));
+        api.stub(
+                "GET /v1/booking-series/s1",
+                "{'occurrences': [%s, %s, %s, %s]}".formatted(held, held, date.formatted("cancelled"), held));
+        api.stub(
+                "GET " + BOOKING + "/checkouts",
+                "{'due': %s, 'until': '%s', 'ways': %s, 'items': []}".formatted(yuan(3 * 3360), in(9), WAYS));
 
         Page page = open("/resident/pay/?booking=b1", PHONE, "en-GB");
 

@@ -144,7 +144,9 @@ class RecyclingOfferPageTest extends PageTest {
         assertThat(request.path("items").findValuesAsString("condition")).containsExactly("working", "broken");
         assertThat(request.path("slotId").asString()).isEqualTo("soon");
         assertThat(request.path("phone").asString()).isEqualTo("+351912345678");
-        assertThat(request.path("confirm")).isEqualTo(json("{'payment': 'at_door', 'maxPrice': %s, 'minCredit': %s}".formatted(euros(1250), euros(5000))));
+        assertThat(request.path("confirm"))
+                .isEqualTo(json(
+                        "{'payment': 'at_door', 'maxPrice': %s, 'minCredit': %s}".formatted(euros(1250), euros(5000))));
         assertThat(platform.requests).doesNotContain("POST /v1/pickups/first/confirm");
         assertThat(phone.evaluate("localStorage.getItem('guest pickup')")).isNull();
     }

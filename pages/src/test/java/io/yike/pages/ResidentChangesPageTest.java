@@ -179,7 +179,9 @@ class ResidentChangesPageTest extends PageTest {
         assertThat(phone.locator("main")).containsText("vehicle broke down. If it is not delivered, you pay nothing.");
         assertThat(phone.getByText("Call courier")).hasAttribute("href", "tel:+8613800000009");
 
-        api.lists(ORDER + "/events", "{'type': 'delivery.returning', 'reason': 'recipient_refused', 'fault': 'resident'}");
+        api.lists(
+                ORDER + "/events",
+                "{'type': 'delivery.returning', 'reason': 'recipient_refused', 'fault': 'resident'}");
         assertThat(phone.locator("main")).containsText(Pattern.compile("was refused\\. If it stays .* at most ¥\\d"));
         order("'state': 'ready', 'ageRestricted': true, 'delivery': {'deliveryId': 'd', 'state': 'returning'}");
         assertThat(phone.locator("main")).containsText("or the age check failed");
@@ -211,7 +213,9 @@ class ResidentChangesPageTest extends PageTest {
                  {'purpose': 'fee', 'method': 'provider', 'checkout': true, 'state': 'releasing', 'amount': ¥1500},
                  {'purpose': 'deposit', 'method': 'provider', 'checkout': true, 'state': 'released', 'amount': ¥5000},
                  {'purpose': 'fee', 'method': 'cash', 'state': 'released', 'amount': ¥750}],"""));
-        stub(BOOKING + "/checkouts", "{'items': [{'way': 'wechat_h5', 'state': 'closed'}, {'way': 'alipay_wap', 'state': 'paid'}]}");
+        stub(
+                BOOKING + "/checkouts",
+                "{'items': [{'way': 'wechat_h5', 'state': 'closed'}, {'way': 'alipay_wap', 'state': 'paid'}]}");
         publish("booking.cancelled 'reason': 'cancelled_by_keeper'");
 
         assertThat(open("order/").locator(".notice p"))

@@ -99,7 +99,10 @@ class StoreGoodsPageTest extends PageTest {
         assertThat(page.locator(".stock tbody tr").nth(1)).isInViewport();
         screenshot(page, "stock-phone");
 
-        page.locator(".stock tbody").getByText("盘点", new Locator.GetByTextOptions().setExact(true)).first().click();
+        page.locator(".stock tbody")
+                .getByText("盘点", new Locator.GetByTextOptions().setExact(true))
+                .first()
+                .click();
         assertThat(page.locator("dialog input")).hasCount(1);
         page.locator("dialog input").fill("37");
         checkAppearance(page, "count");

@@ -43,7 +43,9 @@ class FreeTextErasureIT extends WithBookedPickups {
     void erasesEveryFreeTextAndKeepsTheCustodyChainVerifiable() {
         var markers = new ErasureMarkers("recycling-service", jdbc);
         UUID amended = bookAndAmend(markers);
-        ok(owner().post(path(amended) + "/cancel", Map.of("refund", money(3000), "reason", markers.text("cancelPickup.reason"))));
+        ok(owner().post(
+                        path(amended) + "/cancel",
+                        Map.of("refund", money(3000), "reason", markers.text("cancelPickup.reason"))));
         reportAsOperator(markers);
         UUID visited = reportAsCrew(markers);
         weighIn(markers);
@@ -56,7 +58,13 @@ class FreeTextErasureIT extends WithBookedPickups {
                 "resident.erased.v1",
                 erasureId,
                 1,
-                Map.of("erasureId", erasureId, "residentId", resident, "erasedAt", clock.instant().toString()));
+                Map.of(
+                        "erasureId",
+                        erasureId,
+                        "residentId",
+                        resident,
+                        "erasedAt",
+                        clock.instant().toString()));
         events.await("resident.forgotten_by_recycling.v1", erasureId);
 
         markers.assertAllErased();
@@ -98,7 +106,9 @@ class FreeTextErasureIT extends WithBookedPickups {
                 "custody_entry SET note = 'other' WHERE pickup_id IS NOT NULL",
                 "stop_correction SET reason = 'other'",
                 "ledger_adjustment SET reason = '(erased)', amount = amount + 1")) {
-            assertThatThrownBy(() -> jdbc.sql("UPDATE " + change).update()).as(change).isInstanceOf(DataAccessException.class);
+            assertThatThrownBy(() -> jdbc.sql("UPDATE " + change).update())
+                    .as(change)
+                    .isInstanceOf(DataAccessException.class);
         }
     }
 
@@ -108,7 +118,8 @@ class FreeTextErasureIT extends WithBookedPickups {
 
     private UUID bookAndAmend(ErasureMarkers markers) {
         city.standbyCrew();
-        Map<String, Object> request = new HashMap<>(newPickup(city.slot(Duration.ofDays(5), 1), item("sofa", "broken", 1)));
+        Map<String, Object> request =
+                new HashMap<>(newPickup(city.slot(Duration.ofDays(5), 1), item("sofa", "broken", 1)));
         List<UUID> photos = markers.photos("requestPickup.photoIds");
         request.putAll(Map.of(
                 "address", markers.text("requestPickup.address"),
@@ -118,12 +129,19 @@ class FreeTextErasureIT extends WithBookedPickups {
         UUID pickup = id(ok(owner().post("/v1/pickups", request)), "/pickupId");
         ok(city.confirm(resident, pickup, "credit"));
         markers.noteStored();
-        ok(owner().post(path(pickup) + "/amend", Map.of(
-                "address", markers.text("amendPickup.address"),
-                "contact", markers.text("amendPickup.contact"),
-                "standing", with(itemLocation(0, true), "note", markers.text("amendPickup.standing.note")),
-                "photoIds", List.of(photos.getFirst(), markers.photos("amendPickup.photoIds").getFirst()),
-                "reason", markers.text("amendPickup.reason"))));
+        ok(owner().post(
+                        path(pickup) + "/amend",
+                        Map.of(
+                                "address", markers.text("amendPickup.address"),
+                                "contact", markers.text("amendPickup.contact"),
+                                "standing",
+                                        with(itemLocation(0, true), "note", markers.text("amendPickup.standing.note")),
+                                "photoIds",
+                                        List.of(
+                                                photos.getFirst(),
+                                                markers.photos("amendPickup.photoIds")
+                                                        .getFirst()),
+                                "reason", markers.text("amendPickup.reason"))));
         markers.noteStored();
         ok(owner().post(path(pickup) + "/amend", Map.of("note", markers.text("amendPickup.note"))));
         return pickup;
@@ -132,12 +150,24 @@ class FreeTextErasureIT extends WithBookedPickups {
     private void reportAsOperator(ErasureMarkers markers) {
         ApiClient operator = city.operator();
         String pickup = path(city.advanceToSlot(sofas(1, "at_door")));
-        ok(operator.post(pickup + "/outcome", Map.of("outcome", "refused", "reason", markers.text("recordPickupOutcome.reason"))));
+        ok(operator.post(
+                pickup + "/outcome",
+                Map.of("outcome", "refused", "reason", markers.text("recordPickupOutcome.reason"))));
         markers.noteStored();
-        ok(operator.post(pickup + "/corrections", Map.of("outcome", "no_access", "reason", markers.text("correctPickupOutcome.reason"))));
+        ok(operator.post(
+                pickup + "/corrections",
+                Map.of("outcome", "no_access", "reason", markers.text("correctPickupOutcome.reason"))));
         UUID slot = city.slot(Duration.ofHours(5), 1);
         ok(operator.post(pickup + "/rebook", Map.of("slotId", slot, "reason", markers.text("rebookPickup.reason"))));
-        ok(operator.post("/v1/pickup-slots/cancel", Map.of("slotIds", List.of(slot), "remedy", "cancel", "reason", markers.text("cancelPickupSlots.reason"))));
+        ok(operator.post(
+                "/v1/pickup-slots/cancel",
+                Map.of(
+                        "slotIds",
+                        List.of(slot),
+                        "remedy",
+                        "cancel",
+                        "reason",
+                        markers.text("cancelPickupSlots.reason"))));
     }
 
     private UUID reportAsCrew(ErasureMarkers markers) {
@@ -146,15 +176,33 @@ class FreeTextErasureIT extends WithBookedPickups {
         String stop = visits().atPickup(crewId, city.advanceToSlot(pickup));
         Map<String, Object> report = with(partly(1), "reason", markers.text("finishStop.reason"));
         ok(city.crew(crewId).post(stop + "/finish", with(report, "photoIds", markers.photos("finishStop.photoIds"))));
-        ok(city.crew(crewId).post(stop + "/corrections", with(partly(2), "reason", markers.text("correctStop.reason"))));
-        ok(city.operator().post(path(pickup) + "/adjustments", Map.of("from", "city", "to", "crew:" + crewId, "amount", money(100), "reason", markers.text("adjustPickup.reason"))));
+        ok(city.crew(crewId)
+                .post(stop + "/corrections", with(partly(2), "reason", markers.text("correctStop.reason"))));
+        ok(city.operator()
+                .post(
+                        path(pickup) + "/adjustments",
+                        Map.of(
+                                "from",
+                                "city",
+                                "to",
+                                "crew:" + crewId,
+                                "amount",
+                                money(100),
+                                "reason",
+                                markers.text("adjustPickup.reason"))));
         return pickup;
     }
 
     private void weighIn(ErasureMarkers markers) {
         city.setPlasticPrice();
         String heavy = "/v1/weigh-ins/" + city.weighed(city.bin(), resident, 40_000);
-        ok(city.operator().post(heavy + "/review", Map.of("decision", "release", "reason", markers.text("reviewWeighIn.reason"))));
-        ok(city.operator().post(heavy + "/correct", Map.of("weightGrams", 35_000, "reason", markers.text("correctWeighIn.reason"))));
+        ok(city.operator()
+                .post(
+                        heavy + "/review",
+                        Map.of("decision", "release", "reason", markers.text("reviewWeighIn.reason"))));
+        ok(city.operator()
+                .post(
+                        heavy + "/correct",
+                        Map.of("weightGrams", 35_000, "reason", markers.text("correctWeighIn.reason"))));
     }
 }

@@ -419,7 +419,13 @@ class PickupSupportIT extends WithBookedPickups {
         ok(city.operator()
                 .post(
                         path(pickup) + "/amend",
-                        Map.of("contact", "Grandma Évora 100% Qiu", "phone", "+8613907654321", "reason", "Her son phoned")));
+                        Map.of(
+                                "contact",
+                                "Grandma Évora 100% Qiu",
+                                "phone",
+                                "+8613907654321",
+                                "reason",
+                                "Her son phoned")));
 
         for (String text : List.of("139 0765 4321", "évora 100% qiu", pickup.toString())) {
             assertThat(city.operator()

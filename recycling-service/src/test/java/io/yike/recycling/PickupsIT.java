@@ -145,17 +145,31 @@ class PickupsIT extends RecyclingTestBase {
         UUID resident = residentWithCredit(1);
         UUID slot = city.slot(Duration.ofDays(3), 9);
 
-        assertThat(requestAtOnce(resident, slot, "at_door", 2999, 0)).as("a higher price").isEqualTo("held");
-        assertThat(requestAtOnce(resident, slot, "at_door", 3000, 1)).as("less credit").isEqualTo("held");
+        assertThat(requestAtOnce(resident, slot, "at_door", 2999, 0))
+                .as("a higher price")
+                .isEqualTo("held");
+        assertThat(requestAtOnce(resident, slot, "at_door", 3000, 1))
+                .as("less credit")
+                .isEqualTo("held");
         assertThat(requestAtOnce(resident, slot, "at_door", 3000, 0)).isEqualTo("booked");
         assertThat(requestAtOnce(resident, slot, "credit", 3000, 0)).isEqualTo("booked");
-        assertThat(requestAtOnce(resident, slot, "credit", 3000, 0)).as("too little credit left").isEqualTo("held");
+        assertThat(requestAtOnce(resident, slot, "credit", 3000, 0))
+                .as("too little credit left")
+                .isEqualTo("held");
         assertThat(balance(resident)).isEqualTo("2000");
     }
 
     private String requestAtOnce(UUID resident, UUID slot, String payment, int maxPrice, int minCredit) {
         var request = new HashMap<>(RecyclingFixture.newPickup(slot, RecyclingFixture.item("sofa", "broken", 1)));
-        request.put("confirm", Map.of("payment", payment, "maxPrice", Map.of("amount", maxPrice, "currency", "CNY"), "minCredit", Map.of("amount", minCredit, "currency", "CNY")));
+        request.put(
+                "confirm",
+                Map.of(
+                        "payment",
+                        payment,
+                        "maxPrice",
+                        Map.of("amount", maxPrice, "currency", "CNY"),
+                        "minCredit",
+                        Map.of("amount", minCredit, "currency", "CNY")));
         return city.resident(resident).post("/v1/pickups", request).text("/state");
     }
 

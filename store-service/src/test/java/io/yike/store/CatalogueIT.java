@@ -328,7 +328,9 @@ class CatalogueIT {
 
         city.operator().put(path + "/standing", Map.of("standing", "retired", "reason", "Closed for good"));
 
-        assertThat(api.anonymous().get("/v1/sellers/" + store).body()).contains("JY-26").doesNotContain(photo.toString());
+        assertThat(api.anonymous().get("/v1/sellers/" + store).body())
+                .contains("JY-26")
+                .doesNotContain(photo.toString());
         assertThat(api.anonymous().get("/v1/product-photos/" + photo).status()).isEqualTo(404);
     }
 

@@ -310,7 +310,17 @@ class StockLeavesIT {
         String order = pos.post(offerOfMilkAndBuns(false) + "/accept").text("/orderId");
         Map<String, Object> data = new HashMap<>(
                 type.equals("order.cancelled.v1")
-                        ? Map.of("from", "accepted", "fault", "store", "fee", StoreFixtures.money(0), "refunded", StoreFixtures.money(0), "cancelledAt", tick())
+                        ? Map.of(
+                                "from",
+                                "accepted",
+                                "fault",
+                                "store",
+                                "fee",
+                                StoreFixtures.money(0),
+                                "refunded",
+                                StoreFixtures.money(0),
+                                "cancelledAt",
+                                tick())
                         : Map.of("storeId", store, "routeUntil", tick().plusSeconds(300), "at", tick()));
         data.putAll(Map.of("orderId", order, "reason", "item_sold_out", "soldOutLines", List.of(1)));
 

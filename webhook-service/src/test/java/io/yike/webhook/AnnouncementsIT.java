@@ -287,7 +287,9 @@ class AnnouncementsIT extends WebhookTestBase {
         try {
             sent(create(Map.of("channels", List.of("email"))));
         } finally {
-            jdbc.sql("delete from announcement where id = :id::uuid").param("id", earlier).update();
+            jdbc.sql("delete from announcement where id = :id::uuid")
+                    .param("id", earlier)
+                    .update();
         }
 
         assertThat(mails("mail")).hasSize(1);

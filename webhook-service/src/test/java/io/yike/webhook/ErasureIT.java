@@ -75,16 +75,23 @@ class ErasureIT extends WebhookTestBase {
     @Test
     void erasesEveryFreeTextAlsoFromOtherVotersEvents() {
         var markers = new ErasureMarkers("webhook-service", jdbc);
-        String endpoint = "/v1/webhook-endpoints/" + api.as(resident).post("/v1/webhook-endpoints", endpoint(markers, "createEndpoint")).text("/endpoint/endpointId");
+        String endpoint = "/v1/webhook-endpoints/"
+                + api.as(resident)
+                        .post("/v1/webhook-endpoints", endpoint(markers, "createEndpoint"))
+                        .text("/endpoint/endpointId");
         markers.noteStored();
-        api.as(resident).withHeader("If-Match", api.as(resident).get(endpoint).header("ETag")).put(endpoint, endpoint(markers, "editEndpoint"));
+        api.as(resident)
+                .withHeader("If-Match", api.as(resident).get(endpoint).header("ETag"))
+                .put(endpoint, endpoint(markers, "editEndpoint"));
         Map<String, Object> subscription = new HashMap<>(new PushBrowser().subscription("resident", "en"));
         subscription.put("endpoint", subscription.get("endpoint") + markers.text("savePushSubscription.endpoint"));
         api.as(resident).put("/v1/me/push-subscriptions", subscription);
         String wish = markers.text("wish.answered.v1.text");
         String wishId = UUID.randomUUID().toString();
         for (UUID voter : List.of(UUID.randomUUID(), scenario.residentId())) {
-            publishEdited("wish.answered.v1", data -> data.put("text", wish).put("wishId", wishId).put("residentId", voter.toString()));
+            publishEdited(
+                    "wish.answered.v1",
+                    data -> data.put("text", wish).put("wishId", wishId).put("residentId", voter.toString()));
             awaitFeed(Tokens.caller(Role.RESIDENT, "resident:" + voter), 1);
         }
         markers.assertAllStored();
@@ -95,14 +102,26 @@ class ErasureIT extends WebhookTestBase {
                 "resident.erased.v1",
                 erasureId,
                 1,
-                Map.of("erasureId", erasureId, "residentId", scenario.residentId(), "erasedAt", clock.instant().toString()));
+                Map.of(
+                        "erasureId",
+                        erasureId,
+                        "residentId",
+                        scenario.residentId(),
+                        "erasedAt",
+                        clock.instant().toString()));
         published.await("resident.forgotten_by_webhook.v1", erasureId);
 
         markers.assertAllErased();
     }
 
     private Map<String, Object> endpoint(ErasureMarkers markers, String operation) {
-        return Map.of("url", receivers.url("/" + markers.text(operation + ".url")), "types", List.of("order.*"), "description", markers.text(operation + ".description"));
+        return Map.of(
+                "url",
+                receivers.url("/" + markers.text(operation + ".url")),
+                "types",
+                List.of("order.*"),
+                "description",
+                markers.text(operation + ".description"));
     }
 
     private JsonNode record() {

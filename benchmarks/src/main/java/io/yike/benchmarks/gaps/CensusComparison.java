@@ -54,7 +54,8 @@ final class CensusComparison {
         map = MapHomes.read(extract, null);
         for (Home home : map.homes()) {
             cells.stream()
-                    .filter(cell -> Math.abs(cell.centre().latitude() - home.centre().latitude()) < 0.002)
+                    .filter(cell ->
+                            Math.abs(cell.centre().latitude() - home.centre().latitude()) < 0.002)
                     .filter(cell -> cell.centre().metresTo(home.centre()) <= CELL_METRES)
                     .min(Comparator.comparingDouble(cell -> cell.centre().metresTo(home.centre())))
                     .ifPresent(cell -> cell.homes().add(home));

@@ -131,9 +131,10 @@ public final class GapsBench implements Callable<Integer> {
         GapMap walks = GapMap.of(streets, homes.places(), outlets);
         int worst = IntStream.range(0, outlets.size())
                 .boxed()
-                .max(Comparator.comparingLong(layer -> outlets.get(layer).outlets().isEmpty()
-                        ? -1
-                        : Arrays.stream(outOfReach(homes, walks, layer)).sum()))
+                .max(Comparator.comparingLong(
+                        layer -> outlets.get(layer).outlets().isEmpty()
+                                ? -1
+                                : Arrays.stream(outOfReach(homes, walks, layer)).sum()))
                 .orElseThrow();
         nameGaps(map, homes, outOfReach(homes, walks, worst));
         double first = lap();
@@ -168,7 +169,8 @@ public final class GapsBench implements Callable<Integer> {
         Reference.reachabilityFence(List.of(map, homes, walks));
     }
 
-    /// Returns the map's outlets of each category. A row starts with the category, and ends with the position and datum.
+    /// Returns the map's outlets of each category. A row starts with the category, and ends with the position and
+    /// datum.
     private List<CategoryOutlets> outlets(Path file) throws IOException {
         Map<String, List<Coordinate>> byCategory = new HashMap<>();
         String[] rows = MapRegister.write(file, new CategoryMatcher(rules.aliasesByCategory()), null)

@@ -92,7 +92,8 @@ final class Chromium implements AutoCloseable {
         while (true) {
             JsonNode message = messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (message == null || message.has("error")) {
-                throw new IOException("the browser failed at " + method + ": " + (message == null ? "timeout" : message));
+                throw new IOException(
+                        "the browser failed at " + method + ": " + (message == null ? "timeout" : message));
             }
             if (message.path("id").asInt(0) == lastId) {
                 return message.path("result");
@@ -110,7 +111,8 @@ final class Chromium implements AutoCloseable {
             context = call(null, "Target.createBrowserContext", Map.of())
                     .path("browserContextId")
                     .asString();
-            JsonNode target = call(null, "Target.createTarget", Map.of("url", "about:blank", "browserContextId", context));
+            JsonNode target =
+                    call(null, "Target.createTarget", Map.of("url", "about:blank", "browserContextId", context));
             session = call(null, "Target.attachToTarget", Map.of("targetId", target.path("targetId"), "flatten", true))
                     .path("sessionId")
                     .asString();
@@ -118,7 +120,10 @@ final class Chromium implements AutoCloseable {
                     session,
                     "Emulation.setDeviceMetricsOverride",
                     Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
-            call(session, "Emulation.setUserAgentOverride", Map.of("userAgent", "yike bench", "acceptLanguage", "en-GB"));
+            call(
+                    session,
+                    "Emulation.setUserAgentOverride",
+                    Map.of("userAgent", "yike bench", "acceptLanguage", "en-GB"));
             call(session, "Page.enable", Map.of());
             call(session, "Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
         }
@@ -153,8 +158,8 @@ final class Chromium implements AutoCloseable {
     @Override
     public void close() throws IOException {
         socket.abort();
-        List<ProcessHandle> all =
-                Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
         all.forEach(ProcessHandle::destroyForcibly);
         process.onExit().join();
         Folders.delete(profile);

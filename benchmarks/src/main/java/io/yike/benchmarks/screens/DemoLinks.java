@@ -49,7 +49,9 @@ record DemoLinks(String cookie, URI home, URI poster, URI tracking) {
                 .findValuesAsString("trackingUrl");
         URI tracking = URI.create(
                 links.isEmpty()
-                        ? placeOrder(gateway, cookie, centre, item).path("trackingUrl").asString()
+                        ? placeOrder(gateway, cookie, centre, item)
+                                .path("trackingUrl")
+                                .asString()
                         : links.getFirst());
         return new DemoLinks(
                 cookie,

@@ -28,7 +28,8 @@ import tools.jackson.databind.JsonNode;
 /// `first-screen`: how long a resident on a weak signal waits for a page.
 @Command(
         name = "first-screen",
-        description = "Time until Home, a store's page and a tracking link show their content, at 150 ms and 1.6 Mbit/s.",
+        description =
+                "Time until Home, a store's page and a tracking link show their content, at 150 ms and 1.6 Mbit/s.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class FirstScreenBench implements Callable<Integer> {
@@ -75,7 +76,10 @@ public final class FirstScreenBench implements Callable<Integer> {
     @Option(names = "--against", paramLabel = "URL", description = "Another running demo, which is measured in turn.")
     private @Nullable URI against;
 
-    @Option(names = "--visits", paramLabel = "N", description = "First visits of each page, user and demo (default: 5).")
+    @Option(
+            names = "--visits",
+            paramLabel = "N",
+            description = "First visits of each page, user and demo (default: 5).")
     private int visits = 5;
 
     @Spec
@@ -83,7 +87,8 @@ public final class FirstScreenBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<URI> gateways = Stream.concat(Stream.of(gateway), Stream.ofNullable(against)).toList();
+        List<URI> gateways =
+                Stream.concat(Stream.of(gateway), Stream.ofNullable(against)).toList();
         if (visits < 1 || visits > 100) {
             throw new ParameterException(spec.commandLine(), "--visits must be between 1 and 100, not " + visits);
         }
@@ -125,7 +130,9 @@ public final class FirstScreenBench implements Callable<Integer> {
             for (Scenario scenario : SCENARIOS) {
                 for (City city : cities) {
                     Visits times = visitTwice(browser, city, scenario);
-                    city.results().computeIfAbsent(scenario, _ -> new ArrayList<>()).add(times);
+                    city.results()
+                            .computeIfAbsent(scenario, _ -> new ArrayList<>())
+                            .add(times);
                     print(String.format(
                             Locale.ROOT,
                             "visit %d, %s, %s: frame %.2f s, first %.2f s, second %.2f s",
@@ -170,7 +177,8 @@ public final class FirstScreenBench implements Callable<Integer> {
 
     private static Chromium.Window open(Chromium browser, City city, boolean isLoggedIn)
             throws IOException, InterruptedException {
-        try (InputStream script = Objects.requireNonNull(FirstScreenBench.class.getResourceAsStream("first-screen.js"))) {
+        try (InputStream script =
+                Objects.requireNonNull(FirstScreenBench.class.getResourceAsStream("first-screen.js"))) {
             Chromium.Window window = browser.new Window(new String(script.readAllBytes(), StandardCharsets.UTF_8));
             if (isLoggedIn) {
                 window.setCookie(city.links().home(), city.links().cookie());
@@ -181,12 +189,11 @@ public final class FirstScreenBench implements Callable<Integer> {
 
     private static JsonNode visit(Chromium.Window window, City city, Page page)
             throws IOException, InterruptedException {
-        URI link =
-                switch (page) {
-                    case HOME -> city.links().home();
-                    case STORE -> city.links().poster();
-                    case TRACKING -> city.links().tracking();
-                };
+        URI link = switch (page) {
+            case HOME -> city.links().home();
+            case STORE -> city.links().poster();
+            case TRACKING -> city.links().tracking();
+        };
         window.open(link.toString());
         return window.evaluate("firstScreen");
     }

@@ -29,7 +29,9 @@ class GapsBenchTest {
 
     @Test
     void aCopiedCityHasTheOutletsOfEachCopy(@TempDir Path folder) throws IOException {
-        assertThat(run(folder, "--copies", "2")).containsPattern("\n +1 +[\\d,]+ +1 ").containsPattern("\n +2 +[\\d,]+ +2 ");
+        assertThat(run(folder, "--copies", "2"))
+                .containsPattern("\n +1 +[\\d,]+ +1 ")
+                .containsPattern("\n +2 +[\\d,]+ +2 ");
     }
 
     /// Two cells with the same streets get half of the people each, while the census has nine tenths near the school.
@@ -41,6 +43,7 @@ class GapsBenchTest {
                 10,0.01349,1000,0,NA
                 """);
 
-        assertThat(run(folder, "--census", census.toString())).containsPattern("schools +10 +90.0 +(49|50)\\.\\d +-(39|40)");
+        assertThat(run(folder, "--census", census.toString()))
+                .containsPattern("schools +10 +90.0 +(49|50)\\.\\d +-(39|40)");
     }
 }

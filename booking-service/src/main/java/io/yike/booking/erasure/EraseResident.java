@@ -25,7 +25,13 @@ public class EraseResident implements DeadlineHandler {
     private final Clock clock;
     private final TypedTexts typedTexts;
 
-    EraseResident(PersonalData personalData, CancelBooking cancelBooking, Deadlines deadlines, Ids ids, Clock clock, TypedTexts typedTexts) {
+    EraseResident(
+            PersonalData personalData,
+            CancelBooking cancelBooking,
+            Deadlines deadlines,
+            Ids ids,
+            Clock clock,
+            TypedTexts typedTexts) {
         this.personalData = personalData;
         this.cancelBooking = cancelBooking;
         this.deadlines = deadlines;

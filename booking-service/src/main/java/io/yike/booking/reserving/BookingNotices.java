@@ -66,12 +66,15 @@ public class BookingNotices {
                 bookingId.toString(),
                 booking.version(),
                 new BookingRefunded(
-                        bookingId,
-                        booking.facilityId(),
-                        booking.residentId(),
-                        clock.instant(),
-                        BookingEvents.money(refund.amount().amount(), refund.amount().currency()),
-                        BookingRefunded.To.valueOf(refund.way().name())).refundId(first.refundId()),
+                                bookingId,
+                                booking.facilityId(),
+                                booking.residentId(),
+                                clock.instant(),
+                                BookingEvents.money(
+                                        refund.amount().amount(),
+                                        refund.amount().currency()),
+                                BookingRefunded.To.valueOf(refund.way().name()))
+                        .refundId(first.refundId()),
                 first.actorRole()));
     }
 

@@ -143,7 +143,13 @@ final class BookingRows {
                 new BookingState.NotApproved(
                         WireValues.constant(KeeperRefusal.class, row.text("refused_because")),
                         row.findText("refusal_note").orElse(null));
-            case "cancelled" -> new BookingState.Cancelled(kept(row), row.flag("given_up_late"), row.findText("cancelled_because").map(why -> WireValues.constant(CancellationReason.class, why)).orElse(null));
+            case "cancelled" ->
+                new BookingState.Cancelled(
+                        kept(row),
+                        row.flag("given_up_late"),
+                        row.findText("cancelled_because")
+                                .map(why -> WireValues.constant(CancellationReason.class, why))
+                                .orElse(null));
             case "no_show" -> new BookingState.NoShow();
             default -> throw new SQLException("Unknown booking state: " + stateValue);
         };

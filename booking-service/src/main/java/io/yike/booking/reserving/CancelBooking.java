@@ -80,7 +80,8 @@ public class CancelBooking {
                     corrections.add(booking, CorrectionKind.CUT_SHORT, actor);
                     refundBooking.giveBackTime(booking, clock.instant(), actor);
                 });
-        return changeBooking.change(bookingId, Cause.KEEPER, booking -> cancelOrLeave(booking, clock.instant(), true, why));
+        return changeBooking.change(
+                bookingId, Cause.KEEPER, booking -> cancelOrLeave(booking, clock.instant(), true, why));
     }
 
     /// Cancels all bookings of a series that have not started. It first locks them all in id order, to avoid
@@ -90,15 +91,16 @@ public class CancelBooking {
     /// @param why the reason that a keeper gives
     /// @return the refusal; empty on success
     @Transactional
-    public Optional<BookingRefusal> cancelSeries(UUID seriesId, boolean byKeeper, @Nullable Money keptAtMost, @Nullable CancellationReason why) {
+    public Optional<BookingRefusal> cancelSeries(
+            UUID seriesId, boolean byKeeper, @Nullable Money keptAtMost, @Nullable CancellationReason why) {
         Instant now = clock.instant();
         List<Booking> locked = bookings.lockSeries(seriesId);
         CancelTerms terms = seriesTerms(locked, byKeeper, now);
         if (!terms.keepsAtMost(keptAtMost)) {
             return Optional.of(new TermsChanged(terms.kept()));
         }
-        locked.forEach(
-                booking -> changeBooking.saveDecision(booking, Cause.of(byKeeper), cancelled(booking, now, byKeeper, byKeeper ? why : null)));
+        locked.forEach(booking -> changeBooking.saveDecision(
+                booking, Cause.of(byKeeper), cancelled(booking, now, byKeeper, byKeeper ? why : null)));
         return Optional.empty();
     }
 

@@ -168,7 +168,7 @@ class Circles {
                         row.integer("version"),
                         row.instant("at"),
                         row.findText("grade").orElse(null),
-row.flag("is_estimated"))))
+                        row.flag("is_estimated"))))
                 .list();
     }
 

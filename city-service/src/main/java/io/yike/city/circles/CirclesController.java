@@ -147,7 +147,9 @@ class CirclesController implements CirclesApi {
                 .satisfaction(satisfaction(surveys.ofCircle(
                         circle.id(), circle.point(), Pace.USUAL.metresIn(circle.minutes(), rulebooks.rules()), until)))
                 .versions(versions.stream()
-                        .map(entry -> new CircleVersionJson(entry.number(), time(entry.at())).grade(entry.grade()).isPopulationEstimated(entry.isPopulationEstimated() ? true : null))
+                        .map(entry -> new CircleVersionJson(entry.number(), time(entry.at()))
+                                .grade(entry.grade())
+                                .isPopulationEstimated(entry.isPopulationEstimated() ? true : null))
                         .toList());
     }
 

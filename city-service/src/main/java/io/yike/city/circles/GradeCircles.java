@@ -147,7 +147,8 @@ class GradeCircles {
         int unknownPercent = people == 0 ? 0 : (int) Math.ceil(100.0 * unknownPeople / people);
         Figures figures = Figures.of(rules.households(people), outletsById.values());
         Boolean isEstimated = layers.isPopulationEstimated() ? true : null;
-        Page ungraded = new Page(layers.rulebook().version(), null, categoryCounts, people, unknownPercent, figures, isEstimated);
+        Page ungraded = new Page(
+                layers.rulebook().version(), null, categoryCounts, people, unknownPercent, figures, isEstimated);
         return unknownPercent > rules.maxUnknownPercent()
                 ? ungraded
                 : new Page(
@@ -157,7 +158,7 @@ class GradeCircles {
                         people,
                         unknownPercent,
                         figures,
-isEstimated);
+                        isEstimated);
     }
 
     private static @Nullable String grade(Page page, Rules rules) {

@@ -67,9 +67,8 @@ final class GapSummaries {
                 .isPopulationEstimated(layers.isPopulationEstimated())
                 .people(chosen.people())
                 .targetPercent(targets == null ? null : targets.reachedPercent())
-                .bounds(bounds(IntStream.of(homes)
-                        .mapToObj(walks.homes().homes()::get)
-                        .toList()))
+                .bounds(bounds(
+                        IntStream.of(homes).mapToObj(walks.homes().homes()::get).toList()))
                 .categories(ranked.stream()
                         .map(counted -> new CategoryGapJson()
                                 .category(counted.category().code())

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the homes of one extract.
 ///
 /// A building counts fully if it is marked as a home, or is unmarked and stands on residential land. Another unmarked
-/// building of a home's size counts half, unless its land has another use. Its weight is its footprint times its floors.
+/// building of a home's size counts half, unless its land has another use. Its weight is its footprint times its
+/// floors.
 final class HomeReader {
 
     /// Limits the points of the features to a third of the heap.

@@ -40,9 +40,8 @@ final class Squares<T> {
         this.position = position;
         this.height = metres / METRES_PER_DEGREE;
         // One scale for all items keeps distances symmetric. Rounding keeps the grid the same across a city.
-        double latitude = items.isEmpty()
-                ? 0
-                : Math.rint(position.apply(items.getFirst()).latitude());
+        double latitude =
+                items.isEmpty() ? 0 : Math.rint(position.apply(items.getFirst()).latitude());
         this.perDegreeEast = metresPerDegreeEast(latitude);
         this.width = metres / perDegreeEast;
         for (T item : items) {

@@ -35,8 +35,8 @@ public class ImportMapOutlets {
     public Optional<Register> read(ImportSettings settings) {
         return Optional.of(export.csv())
                 .filter(csv -> !csv.equals(MapRegister.HEADER))
-                .map(csv ->
-                        Uploads.read(new ByteArrayResource(csv.getBytes(UTF_8)), file -> Register.read(file, settings)));
+                .map(csv -> Uploads.read(
+                        new ByteArrayResource(csv.getBytes(UTF_8)), file -> Register.read(file, settings)));
     }
 
     /// Imports the places in the caller's transaction.

@@ -65,8 +65,8 @@ final class StudyAnswers {
                 .walkBefore(walks == null ? null : minutes(walks.before()))
                 .walkAfter(walks == null ? null : minutes(walks.after()))
                 .without(study.without().stream()
-                        .map(cell ->
-                                new PeopleWithoutJson(Places.point(cell.getKey().centre()), Math.toIntExact(cell.getValue())))
+                        .map(cell -> new PeopleWithoutJson(
+                                Places.point(cell.getKey().centre()), Math.toIntExact(cell.getValue())))
                         .toList())
                 .asOf(time(now));
     }

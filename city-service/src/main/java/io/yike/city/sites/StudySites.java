@@ -40,7 +40,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/// Chooses the idle spaces or points on streets at which new outlets would serve the most unserved people. Existing outlets stay.
+/// Chooses the idle spaces or points on streets at which new outlets would serve the most unserved people. Existing
+/// outlets stay.
 @Service
 class StudySites {
 
@@ -106,7 +107,11 @@ class StudySites {
     /// @param space null for a point on a street
     /// @param street the street of such a point, if the map names one
     /// @param unserved the homes in its reach that have no outlet yet
-    record Candidate(Coordinate point, @Nullable Space space, @Nullable MapName street, Catchment unserved) {}
+    record Candidate(
+            Coordinate point,
+            @Nullable Space space,
+            @Nullable MapName street,
+            Catchment unserved) {}
 
     /// A candidate that the study chose.
     ///
@@ -114,7 +119,12 @@ class StudySites {
     /// @param cases the cases of unmet demand that it would cover
     /// @param walkBefore these people's average walk today, in minutes; null if some of them have no outlet
     /// @param walkAfter their average walk to the site; null if there are no such people
-    record Chosen(Candidate candidate, long people, long cases, @Nullable Double walkBefore, @Nullable Double walkAfter) {}
+    record Chosen(
+            Candidate candidate,
+            long people,
+            long cases,
+            @Nullable Double walkBefore,
+            @Nullable Double walkAfter) {}
 
     /// The result of a site study.
     ///
@@ -163,7 +173,8 @@ class StudySites {
         StudyRun run = new StudyRun(request, layers, cases(request.category(), layers.homes()));
         List<Candidate> spaces = mayUseSpaces ? run.spaces() : List.of();
         boolean isOnStreets = spaces.isEmpty() && mayUseStreets;
-        return Optional.of(run.choose(isOnStreets ? run.streets(cityHomes.get().places()) : spaces, isOnStreets, byHome));
+        return Optional.of(
+                run.choose(isOnStreets ? run.streets(cityHomes.get().places()) : spaces, isOnStreets, byHome));
     }
 
     /// The homes and their people in one running study.
@@ -246,9 +257,8 @@ class StudySites {
             List<Catchment> reaches =
                     candidates.stream().map(Candidate::unserved).toList();
             long[] unserved = without(people, served);
-            double share = request.ordersShare() == null
-                    ? layers.rulebook().rules().ordersShare()
-                    : request.ordersShare();
+            double share =
+                    request.ordersShare() == null ? layers.rulebook().rules().ordersShare() : request.ordersShare();
             Choice choice = request.isForShortWalks()
                     ? shortestWalks(candidates)
                     : mostReached(
@@ -405,7 +415,8 @@ class StudySites {
                         .size());
     }
 
-    /// Returns each home's anonymised cases of a missing outlet. The cases of a cell or square are spread over its homes.
+    /// Returns each home's anonymised cases of a missing outlet. The cases of a cell or square are spread over its
+    /// homes.
     private long[] cases(Category category, List<PopulatedCell> homes) {
         AnonymisedDemand demand = demands.anonymised(DEMAND_DAYS).get(category.code());
         long[] cases = new long[homes.size()];

@@ -59,7 +59,8 @@ class CoverageDays {
     record Count(LocalDate day, String district, long people, long reached, long unknown, boolean isEstimated) {
 
         Count plus(Count other) {
-            return new Count(day, "", people + other.people, reached + other.reached, unknown + other.unknown, isEstimated);
+            return new Count(
+                    day, "", people + other.people, reached + other.reached, unknown + other.unknown, isEstimated);
         }
 
         double reachedPercent() {
@@ -85,7 +86,7 @@ class CoverageDays {
                             .addValue("people", count.people())
                             .addValue("reached", count.reached())
                             .addValue("unknown", count.unknown())
-.addValue("isEstimated", count.isEstimated())));
+                            .addValue("isEstimated", count.isEstimated())));
         }
         transactions.executeWithoutResult(_ -> replace(today, rows));
         recordedCacheKey = layers.cacheKey();
@@ -115,7 +116,7 @@ class CoverageDays {
                     home.people(),
                     verdict == Verdict.SERVED ? home.people() : 0,
                     verdict == Verdict.UNKNOWN ? home.people() : 0,
-home.isEstimated());
+                    home.isEstimated());
             counts.merge(home.district(), cellCount, (one, other) -> {
                 Count sum = one.plus(other);
                 return new Count(day, home.district(), sum.people(), sum.reached(), sum.unknown(), sum.isEstimated());
@@ -136,7 +137,7 @@ home.isEstimated());
                         row.number("people"),
                         row.number("reached"),
                         row.number("unknown"),
-row.flag("is_estimated"))))
+                        row.flag("is_estimated"))))
                 .list();
     }
 }

@@ -61,7 +61,7 @@ public class Population {
                                 .addValue("longitude", home.centroid().longitude())
                                 .addValue("people", home.people())
                                 .addValue("district", home.district())
-.addValue("isEstimated", home.isEstimated()))
+                                .addValue("isEstimated", home.isEstimated()))
                         .toArray(MapSqlParameterSource[]::new));
         jdbc.sql(
                         "INSERT INTO population_import (import_id, people, places, imported_at) VALUES (:id, :people, :places, :now)")
@@ -87,7 +87,7 @@ public class Population {
                         new Coordinate(row.real("latitude"), row.real("longitude")),
                         row.number("people"),
                         row.text("district"),
-row.flag("is_estimated"))))
+                        row.flag("is_estimated"))))
                 .list();
     }
 }

@@ -248,7 +248,7 @@ class ReachController implements ReachApi {
                 days.getLast().people(),
                 days.stream()
                         .map(count -> new CoverageDayJson(count.day(), count.reachedPercent())
-.isPopulationEstimated(count.isEstimated() ? true : null))
+                                .isPopulationEstimated(count.isEstimated() ? true : null))
                         .toList());
     }
 

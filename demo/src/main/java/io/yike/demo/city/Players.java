@@ -192,7 +192,13 @@ public final class Players {
                         RecyclingCrews.crewName(crew()).local(),
                         RoleJson.CREW,
                         "crew:" + registry.getId(crew())),
-                player("operator", "the city's operator", "/city/", new Name("郑雅", "Zheng Ya").local(), RoleJson.OPERATOR, null),
+                player(
+                        "operator",
+                        "the city's operator",
+                        "/city/",
+                        new Name("郑雅", "Zheng Ya").local(),
+                        RoleJson.OPERATOR,
+                        null),
                 player(
                         "developer",
                         "a developer of the demo platform",

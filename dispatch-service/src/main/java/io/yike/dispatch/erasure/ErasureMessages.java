@@ -30,7 +30,8 @@ class ErasureMessages {
                 PhotoReleasedByOrder.TYPE,
                 PhotoReleasedByOrder.class,
                 PhotoReleasedByOrder::photoId,
-                event -> erasePhoto(eraseResident, event.data().photoId(), event.data().attachedByStaff()));
+                event -> erasePhoto(
+                        eraseResident, event.data().photoId(), event.data().attachedByStaff()));
     }
 
     @Bean
@@ -39,7 +40,8 @@ class ErasureMessages {
                 PhotoReleasedByBooking.TYPE,
                 PhotoReleasedByBooking.class,
                 PhotoReleasedByBooking::photoId,
-                event -> erasePhoto(eraseResident, event.data().photoId(), event.data().attachedByStaff()));
+                event -> erasePhoto(
+                        eraseResident, event.data().photoId(), event.data().attachedByStaff()));
     }
 
     @Bean
@@ -48,7 +50,8 @@ class ErasureMessages {
                 PhotoReleasedByRecycling.TYPE,
                 PhotoReleasedByRecycling.class,
                 PhotoReleasedByRecycling::photoId,
-                event -> erasePhoto(eraseResident, event.data().photoId(), event.data().attachedByStaff()));
+                event -> erasePhoto(
+                        eraseResident, event.data().photoId(), event.data().attachedByStaff()));
     }
 
     private static EventOutcome erasePhoto(EraseResident eraseResident, UUID photoId, boolean isAttachedByStaff) {

@@ -54,7 +54,8 @@ public class SupplyFeed {
     private final Clock clock;
     // Estimates travel times by straight line, because thousands of pairs are too many for a routing engine.
     private final TravelTimes travelTimes = StraightLineTravelTimes.DEFAULTS;
-    private final AtomicReference<Snapshot> cached = new AtomicReference<>(new Snapshot(Instant.EPOCH, List.of(), 0, false));
+    private final AtomicReference<Snapshot> cached =
+            new AtomicReference<>(new Snapshot(Instant.EPOCH, List.of(), 0, false));
 
     SupplyFeed(
             Couriers couriers,

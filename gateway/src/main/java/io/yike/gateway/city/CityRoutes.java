@@ -85,7 +85,8 @@ class CityRoutes {
             @Value("${yike.gateway.pages.demo-url:}") String demoUrl) {
         return () -> Mono.zip(helpPhone.current(), brand.current())
                 .flatMap(saved -> pages.of(saved.getT2())
-                        .map(files -> describe(city, saved.getT1(), saved.getT2().details(), files, demoUrl)))
+                        .map(files ->
+                                describe(city, saved.getT1(), saved.getT2().details(), files, demoUrl)))
                 .map(json::writeValueAsString);
     }
 

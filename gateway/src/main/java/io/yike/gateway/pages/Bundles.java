@@ -52,7 +52,8 @@ final class Bundles {
         String start = "/0" + ROOT + folder;
         String script = "<script src=\"" + start + "bundle-" + LANGUAGE + ".js\" data-src=\"/0" + ROOT
                 + "$1\" defer fetchpriority=\"high\"></script>";
-        String linked = STYLESHEET.matcher(html).replaceFirst("<link href=\"" + start + "bundle.css\" rel=\"stylesheet\" />");
+        String linked =
+                STYLESHEET.matcher(html).replaceFirst("<link href=\"" + start + "bundle.css\" rel=\"stylesheet\" />");
         for (Pattern bundled : List.of(STYLESHEET, PRELOAD, LAZY)) {
             linked = bundled.matcher(linked).replaceAll("");
         }
@@ -64,7 +65,8 @@ final class Bundles {
         Matcher bundle = BUNDLE.matcher(path);
         if (!bundle.matches()) {
             return path.endsWith(".js") && contentByPath.containsKey(path)
-                    ? Optional.of(made.computeIfAbsent(path, _ -> file(path, module(path).script())))
+                    ? Optional.of(made.computeIfAbsent(
+                            path, _ -> file(path, module(path).script())))
                     : Optional.empty();
         }
         String page = bundle.group("folder") + "index.html";
@@ -148,7 +150,10 @@ final class Bundles {
     }
 
     private List<String> firstGroups(Pattern pattern, String page) {
-        return pattern.matcher(source(page)).results().map(match -> match.group(1)).toList();
+        return pattern.matcher(source(page))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 
     private WrappedModule module(String path) {

@@ -91,7 +91,10 @@ final class OwnTexts {
     /// Escapes the stars, so that [ScriptComments] takes no part of a text for a comment, and the word
     /// `import`, which [WrappedModule] would take for code.
     private static String literal(Map<String, String> texts) {
-        return JsonMapper.shared().writeValueAsString(texts).replace("*", "\\u002a").replace("import", "\\u0069mport");
+        return JsonMapper.shared()
+                .writeValueAsString(texts)
+                .replace("*", "\\u002a")
+                .replace("import", "\\u0069mport");
     }
 
     /// Returns `/languages.json`, from which the operator's page makes the template and checks the files.

@@ -130,8 +130,9 @@ public class PageRoutes {
     }
 
     private HandlerFunction<ServerResponse> pageHandler(PageFiles files, PageFiles.Found found) {
-        return request ->
-                firstPage.redirect(request).orElseGet(() -> fileHandler(files, found).handle(request));
+        return request -> firstPage
+                .redirect(request)
+                .orElseGet(() -> fileHandler(files, found).handle(request));
     }
 
     /// Applies the branding. The apps test their connection with `HEAD`, which must not wait for identity-service.

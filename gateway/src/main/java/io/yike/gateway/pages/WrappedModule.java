@@ -100,7 +100,8 @@ final class WrappedModule {
     private void reexport(String specifier, List<Binding> bindings) {
         for (Binding each : bindings) {
             if (isVariable(resolve(specifier), each.name())) {
-                throw new IllegalArgumentException(path + " cannot be bundled: it re-exports the variable " + each.name());
+                throw new IllegalArgumentException(
+                        path + " cannot be bundled: it re-exports the variable " + each.name());
             }
             exports.put(each.local(), "$imports[" + imports.size() + "]." + each.name());
         }
@@ -186,7 +187,11 @@ final class WrappedModule {
     }
 
     private List<String> paths(Pattern reference) {
-        return reference.matcher(source).results().map(match -> resolve(match.group(1))).toList();
+        return reference
+                .matcher(source)
+                .results()
+                .map(match -> resolve(match.group(1)))
+                .toList();
     }
 
     private String resolve(String specifier) {

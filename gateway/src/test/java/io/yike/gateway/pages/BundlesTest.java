@@ -87,9 +87,8 @@ class BundlesTest {
             // `await` would take a module with such an export for a promise.
             assertThat(module.exportedNames()).doesNotContain("then");
             module.importedNames()
-                    .forEach((other, names) -> assertThat(
-                                    Objects.requireNonNull(modules.get(other), other)
-                                            .exportedNames())
+                    .forEach((other, names) -> assertThat(Objects.requireNonNull(modules.get(other), other)
+                                    .exportedNames())
                             .as(path + " imports from " + other)
                             .containsAll(names));
         });
@@ -129,8 +128,8 @@ class BundlesTest {
             })
     void refusesAStatementThatItCannotWrap(String statement) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        new WrappedModule("/a.js", path -> path.equals("/a.js") ? statement : "\nexport let count = 0;"))
+                .isThrownBy(() -> new WrappedModule(
+                        "/a.js", path -> path.equals("/a.js") ? statement : "\nexport let count = 0;"))
                 .withMessageStartingWith("/a.js cannot be bundled");
     }
 

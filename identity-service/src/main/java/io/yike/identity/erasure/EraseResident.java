@@ -43,7 +43,8 @@ public class EraseResident {
             EndedTokens endedTokens,
             Outbox outbox,
             Clock clock,
-            DeskVerifications deskVerifications, Idempotency idempotency) {
+            DeskVerifications deskVerifications,
+            Idempotency idempotency) {
         this.jdbc = jdbc;
         this.eraseUser = eraseUser;
         this.contacts = contacts;

@@ -77,7 +77,8 @@ public record ComposeBackups(
     }
 
     private Path fileNamedBy(String variable) {
-        Path file = project.root().resolve(environment.getOrDefault(variable, "")).normalize();
+        Path file =
+                project.root().resolve(environment.getOrDefault(variable, "")).normalize();
         if (!file.startsWith(project.root())) {
             activity.note("warning: " + variable + " is not a relative path inside the checkout, and is not backed up");
         }

@@ -27,7 +27,13 @@ public class EraseResident {
     private final Clock clock;
     private final TypedTexts typedTexts;
 
-    EraseResident(Erasures erasures, ResidentDataClients clients, Deadlines deadlines, Ids ids, Clock clock, TypedTexts typedTexts) {
+    EraseResident(
+            Erasures erasures,
+            ResidentDataClients clients,
+            Deadlines deadlines,
+            Ids ids,
+            Clock clock,
+            TypedTexts typedTexts) {
         this.erasures = erasures;
         this.clients = clients;
         this.deadlines = deadlines;

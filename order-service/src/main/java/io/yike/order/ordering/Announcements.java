@@ -126,11 +126,11 @@ final class Announcements {
                 new Payload(
                         OrderPassedOn.TYPE,
                         new OrderPassedOn(
-                                id,
-                                passed.storeId(),
-                                WireValues.wireValue(passed.reason()),
-                                passed.routeUntil(),
-                                passed.at())
+                                        id,
+                                        passed.storeId(),
+                                        WireValues.wireValue(passed.reason()),
+                                        passed.routeUntil(),
+                                        passed.at())
                                 .soldOutLines(passed.soldOutLines().isEmpty() ? null : passed.soldOutLines()));
             case OrderEvent.LockerChoiceWanted wanted ->
                 new Payload(

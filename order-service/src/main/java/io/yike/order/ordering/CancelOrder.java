@@ -54,7 +54,12 @@ public class CancelOrder {
 
     /// Cancels an order likewise, and names the lines that are sold out.
     public Optional<Decision> cancel(
-            UUID orderId, CancelReason reason, Fault fault, Actor actor, @Nullable Money feeAtMost, SoldOutLines lines) {
+            UUID orderId,
+            CancelReason reason,
+            Fault fault,
+            Actor actor,
+            @Nullable Money feeAtMost,
+            SoldOutLines lines) {
         return changeOrder.change(orderId, order -> lines.addTo(decide(order, reason, fault, actor, feeAtMost)));
     }
 
@@ -70,8 +75,7 @@ public class CancelOrder {
         return switch (deliveries.stop(order.id(), OrderStatus.CANCELLED, recall ? inTransit.fault() : null)) {
             case DeliveryStop.Stopped _ -> decision;
             case DeliveryStop.Returning returning ->
-                order.with(order.delivery().after(returning))
-                        .cancel(reason, fault, actor, agreedTerms, feeAtMost, now);
+                order.with(order.delivery().after(returning)).cancel(reason, fault, actor, agreedTerms, feeAtMost, now);
             case DeliveryStop.InTransit _ -> new Decision.Forbidden(OrderRefusal.TERMS_CHANGED);
             case DeliveryStop.Ended _ -> new Decision.Forbidden(OrderRefusal.ORDER_FINAL);
         };

@@ -46,7 +46,8 @@ public class PostRefund {
             Resales resales,
             RefundScopes scopes,
             OrderListeners listeners,
-            AnnounceCashRefund cashRefunds, AccountEvents accountEvents) {
+            AnnounceCashRefund cashRefunds,
+            AccountEvents accountEvents) {
         this.settleOrder = settleOrder;
         this.resales = resales;
         this.scopes = scopes;

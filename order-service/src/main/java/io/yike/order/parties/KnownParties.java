@@ -49,9 +49,7 @@ public class KnownParties {
     private boolean isActivePlatform(UUID id) {
         try {
             OrganisationJson found = organisations.getOrganisation(id).getBody();
-            return found != null
-                    && found.getKind() == OrganisationKindJson.PLATFORM
-                    && found.getRetiredAt() == null;
+            return found != null && found.getKind() == OrganisationKindJson.PLATFORM && found.getRetiredAt() == null;
         } catch (HttpClientErrorException.NotFound _) {
             return false;
         }

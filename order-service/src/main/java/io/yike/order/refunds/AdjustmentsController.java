@@ -41,7 +41,8 @@ class AdjustmentsController implements AdjustmentsApi {
             AdjustmentEndpoints endpoints,
             Orders orders,
             SettleOrder settleOrder,
-            OrderListeners listeners, AccountEvents accountEvents,
+            OrderListeners listeners,
+            AccountEvents accountEvents,
             OrderSettings settings) {
         this.endpoints = endpoints;
         this.orders = orders;

@@ -73,7 +73,10 @@ class MarkResaleable {
                 && Charge.of(order).inFull()
                 && !hasLeftStore
                 && history.resale() == null
-                && (history.refunds().isEmpty() || history.remaining().goods() > 0 || storeLeft(order) > 0 || !compensations(history).isEmpty());
+                && (history.refunds().isEmpty()
+                        || history.remaining().goods() > 0
+                        || storeLeft(order) > 0
+                        || !compensations(history).isEmpty());
     }
 
     /// Marks the lines as resaleable and refunds or waives what is left of their price, in the caller's transaction.

@@ -44,7 +44,8 @@ public class AccountEvents {
                             change.getValue().currency(),
                             journal.day().toString())
                     .refundId(refundId);
-            outbox.append(new OutgoingEvent(AccountOrderAdjusted.TYPE, journal.id().toString(), ++sequence, data, actor));
+            outbox.append(
+                    new OutgoingEvent(AccountOrderAdjusted.TYPE, journal.id().toString(), ++sequence, data, actor));
         }
     }
 }

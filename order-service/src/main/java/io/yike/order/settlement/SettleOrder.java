@@ -150,7 +150,8 @@ public class SettleOrder {
                     .map(Entry::amount)
                     .reduce(owed, Money::minus);
             post(orderId, kind, Shares.ofCompensation(difference, carrier, store), at)
-                    .ifPresent(journal -> accountEvents.publish(journal, AccountOrderAdjusted.Kind.COMPENSATION, null, null));
+                    .ifPresent(journal ->
+                            accountEvents.publish(journal, AccountOrderAdjusted.Kind.COMPENSATION, null, null));
         }
     }
 

@@ -75,7 +75,9 @@ class FirstScreenIT {
         page.onRequestFinished(ended::add);
         page.onRequestFailed(ended::add);
         // The first step is the HTML.
-        page.route(url -> !url.startsWith(link.resolve(link.getPath()).toString()) && !url.contains("waitSeconds"), held::add);
+        page.route(
+                url -> !url.startsWith(link.resolve(link.getPath()).toString()) && !url.contains("waitSeconds"),
+                held::add);
         page.navigate(link.toString(), new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
         List<List<String>> steps = new ArrayList<>(List.of(List.of(link.toString())));
 
@@ -94,7 +96,8 @@ class FirstScreenIT {
             page.waitForCondition(() -> step.stream().map(Route::request).allMatch(ended::contains));
         }
 
-        System.out.println("STEPS " + String.join("\n  ", steps.stream().map(Object::toString).toList()));
+        System.out.println("STEPS "
+                + String.join("\n  ", steps.stream().map(Object::toString).toList()));
         assertThat(steps).hasSizeLessThanOrEqualTo(limit);
         assertThat((List<?>) page.evaluate("[...earlyRequests.keys()]"))
                 .as("early requests that the page did not use")

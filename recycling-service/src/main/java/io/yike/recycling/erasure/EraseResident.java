@@ -40,7 +40,8 @@ public class EraseResident implements DeadlineHandler {
             CancelPickup cancelPickup,
             Deadlines deadlines,
             Outbox outbox,
-            Clock clock, TypedTexts typedTexts) {
+            Clock clock,
+            TypedTexts typedTexts) {
         this.personalData = personalData;
         this.credits = credits;
         this.pickups = pickups;

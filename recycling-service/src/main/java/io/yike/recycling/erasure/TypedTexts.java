@@ -93,18 +93,14 @@ public class TypedTexts {
                         SELECT resident_id FROM resident_account a
                         WHERE closed_at IS NOT NULL
                             AND NOT EXISTS (SELECT FROM pickup WHERE resident_id = a.resident_id AND NOT forgotten)
-                        """)
-                .query(Row.to(row -> row.uuid("resident_id")))
-                .list()
-                .stream()
+                        """).query(Row.to(row -> row.uuid("resident_id"))).list().stream()
                 .gather(Gatherers.windowFixed(BATCH_SIZE))
                 .forEach(residents -> transactions.executeWithoutResult(_ -> eraseOf(residents.toArray(UUID[]::new))));
     }
 
     /// Returns the ids of the residents' pickups and of the adjustments whose reason it erased.
     private List<UUID> eraseOf(UUID[] residents) {
-        List<UUID> pickups = jdbc.sql(
-                        "SELECT pickup_id FROM pickup WHERE resident_id = ANY (:residents)")
+        List<UUID> pickups = jdbc.sql("SELECT pickup_id FROM pickup WHERE resident_id = ANY (:residents)")
                 .param("residents", residents)
                 .query(Row.to(row -> row.uuid("pickup_id")))
                 .list();

@@ -29,7 +29,9 @@ public class LicencePhotos {
     ///
     /// @param storeId null for a new store
     public boolean mayPublish(UUID photoId, @Nullable UUID storeId) {
-        return isConfirmed(photoId, true) || (storeId != null && isProposed(photoId, storeId)) || photos.mayPublish(photoId);
+        return isConfirmed(photoId, true)
+                || (storeId != null && isProposed(photoId, storeId))
+                || photos.mayPublish(photoId);
     }
 
     private boolean isProposed(UUID photoId, UUID storeId) {

@@ -225,8 +225,7 @@ public class EndRouting {
                 returnedBags.add(offer, now);
             }
             if (reason.equals(wireValue(UnmetReason.ITEM_SOLD_OUT))) {
-                missing.soldOutAmong(
-                        offer.storeId(), offer.stock().keySet(), offer.skusOf(cause.soldOutLines()), now);
+                missing.soldOutAmong(offer.storeId(), offer.stock().keySet(), offer.skusOf(cause.soldOutLines()), now);
             }
         }
         if (unmet != null) {

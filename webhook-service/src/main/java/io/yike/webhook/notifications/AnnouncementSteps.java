@@ -140,8 +140,11 @@ public class AnnouncementSteps implements SmartLifecycle {
 
     /// Emergencies are counted apart, so that other announcements cannot use up their limit.
     private AtomicLong quota(Channel channel, Announcement announcement, int perDay) {
-        return new AtomicLong(
-                perDay - recipients.countSince(channel, announcement.content().isEmergency(), clock.instant().minus(Duration.ofDays(1))));
+        return new AtomicLong(perDay
+                - recipients.countSince(
+                        channel,
+                        announcement.content().isEmergency(),
+                        clock.instant().minus(Duration.ofDays(1))));
     }
 
     /// Looks for due announcements after the current transaction commits, or immediately if there is none.

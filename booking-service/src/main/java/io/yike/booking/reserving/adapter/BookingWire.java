@@ -168,7 +168,10 @@ class BookingWire {
                         (charges != null && CounterPayments.isUnpaid(booking, paid))
                                 ? Prices.of(charges.approved().fee().plus(charges.deposit()))
                                 : null)
-                .kept(booking.state() instanceof Cancelled(Money kept, var _, var _) && kept != null ? Prices.of(kept) : null)
+                .kept(
+                        booking.state() instanceof Cancelled(Money kept, var _, var _) && kept != null
+                                ? Prices.of(kept)
+                                : null)
                 .payments(
                         charges == null
                                 ? null

@@ -128,7 +128,8 @@ class SeriesController implements SeriesApi {
     public ResponseEntity<SeriesJson> cancelSeries(UUID seriesId, @Nullable CancellationJson cancellation) {
         boolean byKeeper = access.isKeeper(access.changeableSeries(seriesId).getFirst());
         cancelBooking
-                .cancelSeries(seriesId, byKeeper, BookingWire.keptAtMost(cancellation), BookingWire.reason(cancellation))
+                .cancelSeries(
+                        seriesId, byKeeper, BookingWire.keptAtMost(cancellation), BookingWire.reason(cancellation))
                 .ifPresent(why -> {
                     throw BookingProblems.refused(why);
                 });

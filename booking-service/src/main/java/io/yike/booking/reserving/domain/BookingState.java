@@ -120,7 +120,8 @@ public sealed interface BookingState {
     /// @param kept the part of the fee that the facility keeps; null if the booking was free
     /// @param late whether the resident cancelled after the start time, which counts as a no-show
     /// @param why null unless staff gave a reason
-    record Cancelled(@Nullable Money kept, boolean late, @Nullable CancellationReason why) implements Ended {
+    record Cancelled(
+            @Nullable Money kept, boolean late, @Nullable CancellationReason why) implements Ended {
 
         public Cancelled(@Nullable Money kept, boolean late) {
             this(kept, late, null);

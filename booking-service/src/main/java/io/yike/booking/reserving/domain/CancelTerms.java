@@ -27,7 +27,8 @@ public record CancelTerms(
         if (charges == null) {
             return free(currency);
         }
-        Money kept = ended.state() instanceof Cancelled(Money part, var _, var _) && part != null ? part : charges.fee();
+        Money kept =
+                ended.state() instanceof Cancelled(Money part, var _, var _) && part != null ? part : charges.fee();
         return new CancelTerms(
                 charges.fee().minus(kept),
                 kept,

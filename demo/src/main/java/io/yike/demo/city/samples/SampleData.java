@@ -47,8 +47,10 @@ public final class SampleData {
     private static final Duration EXTRA_PREPARATION = Duration.ofMinutes(2);
     private static final String ENDPOINT = "Sample webhook endpoint";
     private static final List<String> EVENT_TYPES = List.of("order.*");
-    private static final List<String> AGENTS_RESIDENTS =
-            List.of(new Name("王秀兰", "Wang Xiulan").local(), new Name("陈德福", "Chen Defu").local(), new Name("赵桂芳", "Zhao Guifang").local());
+    private static final List<String> AGENTS_RESIDENTS = List.of(
+            new Name("王秀兰", "Wang Xiulan").local(),
+            new Name("陈德福", "Chen Defu").local(),
+            new Name("赵桂芳", "Zhao Guifang").local());
     private static final String MEMBERS = """
             编号,姓名,户号,补贴
             A-01,孙玉梅 Sun Yumei,5-102,7

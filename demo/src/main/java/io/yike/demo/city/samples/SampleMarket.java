@@ -55,7 +55,11 @@ final class SampleMarket {
     private static final int STALL_COUNT = 8;
 
     /// The signs of the booked stalls. The last booking still awaits the keeper's approval.
-    private static final List<String> SIGNS = List.of(new Name("绘本", "Books").local(), new Name("果酱", "Jam").local(), new Name("多肉", "Plants").local(), new Name("唱片", "Records").local());
+    private static final List<String> SIGNS = List.of(
+            new Name("绘本", "Books").local(),
+            new Name("果酱", "Jam").local(),
+            new Name("多肉", "Plants").local(),
+            new Name("唱片", "Records").local());
 
     private final Town town;
     private final SharedFacilities facilities;

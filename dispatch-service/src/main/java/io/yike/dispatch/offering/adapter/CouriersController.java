@@ -92,7 +92,8 @@ class CouriersController implements CouriersApi {
             WhereToWait whereToWait,
             Idempotency idempotency,
             CurrentCaller currentCaller,
-            Clock clock, KnownFleets knownFleets) {
+            Clock clock,
+            KnownFleets knownFleets) {
         this.couriers = couriers;
         this.access = access;
         this.registerCourier = registerCourier;

@@ -25,16 +25,16 @@ class KnownFleets {
     void require(UUID fleetId) {
         if (!isActiveFleet(fleetId)) {
             throw new ProblemException(Problem.unprocessable(
-                    "organisation_unknown", "No such fleet", new FieldProblem("fleetId", "organisation_unknown", null)));
+                    "organisation_unknown",
+                    "No such fleet",
+                    new FieldProblem("fleetId", "organisation_unknown", null)));
         }
     }
 
     private boolean isActiveFleet(UUID id) {
         try {
             OrganisationJson found = organisations.getOrganisation(id).getBody();
-            return found != null
-                    && found.getKind() == OrganisationKindJson.FLEET
-                    && found.getRetiredAt() == null;
+            return found != null && found.getKind() == OrganisationKindJson.FLEET && found.getRetiredAt() == null;
         } catch (HttpClientErrorException.NotFound _) {
             return false;
         }

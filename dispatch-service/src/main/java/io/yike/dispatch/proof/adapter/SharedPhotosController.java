@@ -44,8 +44,7 @@ class SharedPhotosController implements SharedPhotosApi {
     @Override
     public ResponseEntity<PhotoJson> uploadSharedPhoto(Resource body) {
         Caller caller = currentCaller.get();
-        return responses.uploaded(uploadPhoto.share(
-                uploader(caller), caller.roles(), responses.content(body)));
+        return responses.uploaded(uploadPhoto.share(uploader(caller), caller.roles(), responses.content(body)));
     }
 
     /// Returns the key under which the caller's uploads are stored. For a resident it is their own id, so that

@@ -72,7 +72,9 @@ public final class ErasureMarkers {
 
     /// Asserts that no table has a marker, and that dispatch-service was asked to delete each photo.
     public void assertAllErased() {
-        assertThat(tablesByField()).as("tables that still have a field's marker").isEmpty();
+        assertThat(tablesByField())
+                .as("tables that still have a field's marker")
+                .isEmpty();
         fieldsByPhoto.forEach((photoId, field) -> assertThat(jdbc.sql("""
                         select type from outbox_event where subject = :id
                         union all select type from outbox_published where subject = :id
@@ -92,7 +94,8 @@ public final class ErasureMarkers {
                 .list()) {
             String rows = String.join(
                     " ",
-                    jdbc.sql("select found::text as content from " + table + " found where strpos(found::text, :prefix) > 0")
+                    jdbc.sql("select found::text as content from " + table
+                                    + " found where strpos(found::text, :prefix) > 0")
                             .param("prefix", prefix)
                             .query(Row.to(row -> row.text("content")))
                             .list());

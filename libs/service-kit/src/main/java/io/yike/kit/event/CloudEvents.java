@@ -65,7 +65,14 @@ final class CloudEvents {
             T data = json.treeToValue(event.data(), dataType);
             require("data", data);
             return new Event<>(
-                    event.id(), event.type(), event.source(), event.subject(), event.sequence(), event.time(), data, event.actor());
+                    event.id(),
+                    event.type(),
+                    event.source(),
+                    event.subject(),
+                    event.sequence(),
+                    event.time(),
+                    data,
+                    event.actor());
         } catch (JacksonException malformed) {
             throw new UnreadableEvent(
                     "The data of " + event.type() + " is not as expected: " + malformed.getOriginalMessage(),

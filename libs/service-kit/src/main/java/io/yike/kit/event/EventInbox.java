@@ -233,7 +233,8 @@ final class EventInbox {
         try (var _ = MDC.putCloseable("subject", event.subject());
                 var _ = MDC.putCloseable("eventType", event.type());
                 var _ = MDC.putCloseable("eventId", event.id().toString())) {
-            RequestIds.run(event.requestid(), () -> Actors.inherit(event.actor()).run(work));
+            RequestIds.run(
+                    event.requestid(), () -> Actors.inherit(event.actor()).run(work));
         }
     }
 }

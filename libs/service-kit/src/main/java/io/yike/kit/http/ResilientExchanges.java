@@ -96,8 +96,8 @@ final class ResilientExchanges extends HttpExchangeAdapterDecorator {
         String requestId = RequestIds.current();
         ScopedValue.Carrier actor = Actors.inherit(Actors.current(""));
         try {
-            return bulkhead.executeCallable(() ->
-                    circuitBreaker.executeCallable(() -> withTimeout(() -> actor.call(() -> callWithRetries(requestId, exchange)))));
+            return bulkhead.executeCallable(() -> circuitBreaker.executeCallable(
+                    () -> withTimeout(() -> actor.call(() -> callWithRetries(requestId, exchange)))));
         } catch (HttpClientErrorException refusal) {
             throw refusal;
         } catch (CallNotPermittedException | BulkheadFullException | TimeoutException unavailable) {

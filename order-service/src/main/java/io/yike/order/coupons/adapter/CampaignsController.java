@@ -76,7 +76,8 @@ class CampaignsController implements CampaignsApi {
         Caller caller = access.organiser();
         parties.requireStores(caller, request.getStoreIds(), List.of());
         if (caller.has(Role.OPERATOR)) {
-            Party.find(request.getPayer()).ifPresent(sponsor -> parties.requirePlatform(UUID.fromString(sponsor.id()), "payer"));
+            Party.find(request.getPayer())
+                    .ifPresent(sponsor -> parties.requirePlatform(UUID.fromString(sponsor.id()), "payer"));
         }
         return idempotency.once("createCampaign", idempotencyKey, request, CampaignJson.class, () -> {
             Campaign campaign = CampaignForms.campaign(ids.next(), request, caller, settings, clock.instant());

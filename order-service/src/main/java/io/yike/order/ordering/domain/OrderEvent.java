@@ -72,7 +72,12 @@ public sealed interface OrderEvent {
 
     /// @param soldOutLines empty if no line was named
     record Cancelled(
-            Instant at, Actor actor, OrderStatus from, @Nullable UUID storeId, Ending ending, List<Integer> soldOutLines)
+            Instant at,
+            Actor actor,
+            OrderStatus from,
+            @Nullable UUID storeId,
+            Ending ending,
+            List<Integer> soldOutLines)
             implements OrderEvent {}
 
     record Unfulfilled(Instant at, Actor actor, Ending ending) implements OrderEvent {}

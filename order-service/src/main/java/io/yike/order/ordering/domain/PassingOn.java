@@ -47,7 +47,12 @@ public final class PassingOn {
                         new OrderState.Authorised(routeUntil),
                         at,
                         new OrderEvent.PassedOn(
-                                at, Actor.store(acceptance.storeId()), acceptance.storeId(), reason, routeUntil, List.of()));
+                                at,
+                                Actor.store(acceptance.storeId()),
+                                acceptance.storeId(),
+                                reason,
+                                routeUntil,
+                                List.of()));
     }
 
     /// Passes on an order whose delivery was cancelled for that, by a request that then failed.

@@ -67,7 +67,8 @@ class ProgrammesController implements ProgrammesApi {
             CurrentCaller currentCaller,
             Ids ids,
             Clock clock,
-            OrderSettings settings, KnownParties parties) {
+            OrderSettings settings,
+            KnownParties parties) {
         this.programmes = programmes;
         this.uses = uses;
         this.access = access;

@@ -69,8 +69,11 @@ class OrderMessages {
                 OrderCancelled.TYPE,
                 OrderCancelled.class,
                 OrderCancelled::orderId,
-                event -> outcome(
-                        endRouting.release(event.data().orderId(), event.data().reason(), Objects.requireNonNullElse(event.data().soldOutLines(), List.of()), false)));
+                event -> outcome(endRouting.release(
+                        event.data().orderId(),
+                        event.data().reason(),
+                        Objects.requireNonNullElse(event.data().soldOutLines(), List.of()),
+                        false)));
     }
 
     @Bean
