@@ -211,8 +211,8 @@ class BookingWire {
                 .from(WireValues.timeOrNull(payment.startsAt()))
                 .checkout(payment.method() == Method.CHECKOUT ? true : null)
                 .neverPaid(
-                        payment.state() instanceof PaymentState.Doubtful
-                                        || payment.state() instanceof PaymentState.NeverHeld
+                        (payment.state() instanceof PaymentState.Doubtful
+                                        || payment.state() instanceof PaymentState.NeverHeld)
                                 ? true
                                 : null)
                 .payBy(payment.awaitsPayer() ? WireValues.timeOrNull(payment.payBy()) : null)
