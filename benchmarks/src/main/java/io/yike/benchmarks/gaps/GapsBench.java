@@ -154,6 +154,12 @@ public final class GapsBench implements Callable<Integer> {
                 .toList();
         Siting.solve(candidates, unserved, SITES);
         double sites = lap();
+        long retained;
+        try {
+            retained = usedHeap() - heapBefore;
+        } finally {
+            Reference.reachabilityFence(List.of(map, homes, walks));
+        }
 
         out.println(String.format(
                 Locale.ROOT,
@@ -164,9 +170,8 @@ public final class GapsBench implements Callable<Integer> {
                 first,
                 slowest,
                 sites,
-                (usedHeap() - heapBefore) / 1e6));
+                retained / 1e6));
         out.flush();
-        Reference.reachabilityFence(List.of(map, homes, walks));
     }
 
     /// Returns the map's outlets of each category. A row starts with the category, and ends with the position and
