@@ -70,6 +70,8 @@ public sealed interface OrderEvent {
             Money total,
             @Nullable Money collected) implements OrderEvent {}
 
+    /// The order was cancelled.
+    ///
     /// @param soldOutLines empty if no line was named
     record Cancelled(
             Instant at,

@@ -89,7 +89,7 @@ public record Offer(
         return packedOrAsOffered().stream()
                 .filter(line -> line.quantity() > 0 && lineNumbers.contains(line.line()))
                 .map(PackedLine::sku)
-                .filter(stock()::containsKey)
+                .filter(sku -> !sku.equals(OfferedLine.NO_ITEM))
                 .distinct()
                 .toList();
     }
