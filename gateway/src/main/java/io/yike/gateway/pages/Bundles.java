@@ -152,7 +152,7 @@ final class Bundles {
     private List<String> firstGroups(Pattern pattern, String page) {
         return pattern.matcher(source(page))
                 .results()
-                .map(match -> match.group(1))
+                .map(match -> Objects.requireNonNull(match.group(1)))
                 .toList();
     }
 

@@ -16,18 +16,9 @@ import reactor.core.publisher.Mono;
 @Component
 final class PageStart {
 
-    /// `showPage` removes it. The hidden picture starts the download of the goods' illustrations.
-    private static final String FRAME = """
-            <div class="page-frame" aria-busy="true">\
-            <div><svg class="icon mark" aria-hidden="true"><use href="%1$s/shared/icons.svg#mark"></use></svg></div>\
-            <div><p class="ghost"></p><p class="ghost"></p></div>%2$s</div>
-            </body>""";
-
     static final String FRAME_STYLESHEET = "/shared/page-frame.css";
 
     private static final String FRAME_STYLES = "<link rel=\"stylesheet\" href=\"/0" + FRAME_STYLESHEET + "\" />";
-    private static final String ILLUSTRATION =
-            "<svg class=\"sr\" aria-hidden=\"true\"><use href=\"%s/shared/goods.svg#bag\"></use></svg>";
     private static final String SHOWS_GOODS = "data-frame=\"goods\"";
 
     private static final Pattern EARLY_REQUESTS = Pattern.compile("<meta\\s+name=\"early-requests\"[^>]*>");
@@ -45,12 +36,23 @@ final class PageStart {
     ///
     /// @param root the URL path below which the page's modules are
     static String prepare(String html, String root) {
-        String illustration = html.contains(SHOWS_GOODS) ? ILLUSTRATION.formatted(root) : "";
-        String framed =
-                html.replace("</head>", FRAME_STYLES + "</head>").replace("</body>", FRAME.formatted(root, illustration));
+        String framed = html.replace("</head>", FRAME_STYLES + "</head>")
+                .replace("</body>", frame(root, html.contains(SHOWS_GOODS)) + "</body>");
         return EARLY_REQUESTS
                 .matcher(framed)
                 .replaceFirst("$0<script src=\"/0/shared/early-requests.js\" async fetchpriority=\"high\"></script>");
+    }
+
+    /// `showPage` removes the frame. Its hidden picture starts the download of the goods' illustrations.
+    private static String frame(String root, boolean showsGoods) {
+        String illustration = showsGoods
+                ? "<svg class=\"sr\" aria-hidden=\"true\"><use href=\"" + root + "/shared/goods.svg#bag\"></use></svg>"
+                : "";
+        return """
+                <div class="page-frame" aria-busy="true"><div><svg class="icon mark" aria-hidden="true">\
+                <use href="%s/shared/icons.svg#mark"></use></svg></div>\
+                <div><p class="ghost"></p><p class="ghost"></p></div>%s</div>
+                """.formatted(root, illustration);
     }
 
     /// Adds the city's settings as a JSON block, which the Content-Security-Policy allows because it is not run.

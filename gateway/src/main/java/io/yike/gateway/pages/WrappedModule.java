@@ -84,7 +84,7 @@ final class WrappedModule {
                     : "default as " + statement.group("default");
             imports.add(new Import(statement.group("from"), bindings(names)));
         } else if (statement.group("origin") != null) {
-            reexport(statement.group("origin"), bindings(statement.group("listed")));
+            reexport(statement.group("origin"), bindings(Objects.requireNonNull(statement.group("listed"))));
         } else if (statement.group("listed") != null) {
             bindings(statement.group("listed")).forEach(each -> exports.put(each.local(), each.name()));
         } else if (statement.group("isDefault") != null) {
@@ -190,7 +190,7 @@ final class WrappedModule {
         return reference
                 .matcher(source)
                 .results()
-                .map(match -> resolve(match.group(1)))
+                .map(match -> resolve(Objects.requireNonNull(match.group(1))))
                 .toList();
     }
 

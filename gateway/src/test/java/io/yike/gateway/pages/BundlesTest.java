@@ -27,8 +27,7 @@ class BundlesTest {
     private static final int MAX_BYTES = 100_000;
 
     private static final Pattern FILE_IN_HEAD = Pattern.compile(" (?:src|href)=\"(/[^\"]+\\.(?:js|css))\"");
-    private static final Pattern STATIC_IMPORTS =
-            Pattern.compile("define\\('([^']+)',async\\(\\$import,\\$url\\)=>\\{const \\$imports=await [^]]*");
+    private static final Pattern DEFINITION = Pattern.compile("yikeModules\\.define\\('([^']+)'");
 
     private static PageFiles.BuiltIn load() {
         try {
@@ -51,14 +50,9 @@ class BundlesTest {
     @MethodSource("pages")
     void aPageGetsAllItsCodeInOneStep(String page) {
         String html = text(FILES, page).replace(Bundles.LANGUAGE, "pt");
-        List<String> files =
-                FILE_IN_HEAD.matcher(html).results().map(link -> link.group(1)).toList();
+        List<String> files = firstGroups(FILE_IN_HEAD, html);
         String bundle = text(FILES, "/0/bundled" + page + "bundle-pt.js");
-        List<String> modules = STATIC_IMPORTS
-                .matcher(bundle)
-                .results()
-                .map(module -> module.group(1))
-                .toList();
+        List<String> modules = firstGroups(DEFINITION, bundle);
 
         assertThat(html).contains("page-frame").doesNotContain("type=\"module\"", "name=\"bundle\"");
         assertThat(text(FILES, "/0/bundled" + page + "bundle.css")).contains(".page-frame");
@@ -139,6 +133,13 @@ class BundlesTest {
 
         assertThat(text(files, "/0/bundled/bundle-es.js"))
                 .contains("\\u0069mport(x) \\u0069mport.meta.url\\nexport \\u002a y", "define('/en.js'");
+    }
+
+    private static List<String> firstGroups(Pattern pattern, String text) {
+        return pattern.matcher(text)
+                .results()
+                .map(match -> Objects.requireNonNull(match.group(1)))
+                .toList();
     }
 
     private static String text(PageFiles files, String path) {

@@ -75,18 +75,17 @@ class FirstScreenIT {
         page.onRequestFinished(ended::add);
         page.onRequestFailed(ended::add);
         // The first step is the HTML.
-        page.route(
-                url -> !url.startsWith(link.resolve(link.getPath()).toString()) && !url.contains("waitSeconds"),
-                held::add);
+        String html = link.toString().replaceFirst("[?#].*", "");
+        page.route(url -> !url.startsWith(html) && !url.contains("waitSeconds"), held::add);
         page.navigate(link.toString(), new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
         List<List<String>> steps = new ArrayList<>(List.of(List.of(link.toString())));
 
         while (steps.size() <= limit) {
-            page.waitForCondition(() -> !held.isEmpty() || (boolean) page.evaluate(hasContent));
+            page.waitForCondition(() -> !held.isEmpty() || Boolean.TRUE.equals(page.evaluate(hasContent)));
             for (int known = -1; known < held.size(); page.evaluate(IDLE)) {
                 known = held.size();
             }
-            if ((boolean) page.evaluate(hasContent)) {
+            if (Boolean.TRUE.equals(page.evaluate(hasContent))) {
                 break;
             }
             List<Route> step = List.copyOf(held.subList(0, Math.min(CONNECTIONS, held.size())));
