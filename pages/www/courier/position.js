@@ -43,13 +43,30 @@ export function arriveAt(point) {
 const GEOLOCATION_OPTIONS = { enableHighAccuracy: true, maximumAge: 5000 };
 let isReporting = false;
 let watchId = 0;
+let watchedSince = 0;
 
-/** @param {GeolocationPosition} position */
-function onPosition({ coords }) {
-  ownPosition.point = { lat: coords.latitude, lng: coords.longitude };
-  ownPosition.at = now();
-  ownPosition.isAllowed = true;
-  redraw();
+/**
+ * Starts a new watch, which yields a position even if the device has not moved. Beside a running watch, Chromium
+ * leaves `getCurrentPosition` unanswered until then.
+ */
+function restartWatch({ reportsAtOnce = false } = {}) {
+  watchedSince = now();
+  stopWatchingPosition();
+  watchId = navigator.geolocation?.watchPosition(
+    ({ coords }) => {
+      ownPosition.point = { lat: coords.latitude, lng: coords.longitude };
+      ownPosition.at = now();
+      ownPosition.isAllowed = true;
+      redraw();
+      if (reportsAtOnce) reportPosition();
+      reportsAtOnce = false;
+    },
+    () => {
+      ownPosition.isAllowed = false;
+      redraw();
+    },
+    GEOLOCATION_OPTIONS,
+  );
 }
 
 /**
@@ -67,15 +84,7 @@ export function watchPosition(carriers = carrierIds) {
     reportPosition();
     return;
   }
-  navigator.geolocation?.clearWatch(watchId);
-  watchId = navigator.geolocation?.watchPosition(
-    onPosition,
-    () => {
-      ownPosition.isAllowed = false;
-      redraw();
-    },
-    GEOLOCATION_OPTIONS,
-  );
+  restartWatch();
 }
 
 export function stopWatchingPosition() {
@@ -84,22 +93,13 @@ export function stopWatchingPosition() {
 
 // A hidden page gets no position, so report one as soon as the courier returns, for example from a map app.
 onWake(() => {
-  if (isReporting && carrierIds().length && !isSimulated && !document.hidden)
-    navigator.geolocation?.getCurrentPosition(
-      position => {
-        onPosition(position);
-        reportPosition();
-      },
-      () => {},
-      GEOLOCATION_OPTIONS,
-    );
+  if (isReporting && carrierIds().length && !isSimulated && !document.hidden) restartWatch({ reportsAtOnce: true });
 });
 
 export async function reportPosition() {
   if (isSimulated) ownPosition.at = now();
   // Some phones send no updates while they do not move.
-  else if (carrierIds().length && now() - ownPosition.at > STALE_MS / 2)
-    navigator.geolocation?.getCurrentPosition(onPosition, () => {}, GEOLOCATION_OPTIONS);
+  else if (carrierIds().length && now() - Math.max(ownPosition.at, watchedSince) > STALE_MS / 2) restartWatch();
   if (!carrierIds().length || !ownPosition.point || ownPosition.at === reportedAt) return;
   const at = ownPosition.at;
   try {
