@@ -42,6 +42,8 @@ public class Damages {
         this.jdbc = jdbc;
     }
 
+    /// Stores a report.
+    ///
     /// @param isByStaff whether a keeper or an operator reported it
     public void add(Damage damage, boolean isByStaff) {
         jdbc.sql("""
