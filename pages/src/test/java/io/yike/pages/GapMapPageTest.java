@@ -17,7 +17,7 @@ class GapMapPageTest extends PageTest {
 
     private static final String BOUNDS = "{'south': 41.14, 'west': -8.62, 'north': 41.16, 'east': -8.59}";
     private static final String POPULATION = """
-            {'source': '%s', 'people': %d, 'districts': [],
+            {'source': '%s', 'people': %s, 'districts': [],
              'map': {'bounds': %s, 'method': 'buildings', 'certainHomes': 307, 'possibleHomes': 5191,
                      'streetMetres': 23000, 'streetMetresWithoutBuildings': 6000}}""";
     private static final String STUDY = """
