@@ -318,6 +318,20 @@ class DeskPageTest extends PageTest {
     }
 
     @Test
+    void aCancellationFromTheWeekHasOneDialog() {
+        api.stub("POST /v1/bookings/kitchen-b/cancel", FakeFacility.booking("kitchen", "cancelled", 11, 13, ""));
+        Page page = open("/keeper/#/week", 390);
+        assertThat(page.locator(".planner")).isVisible();
+        page.evaluate("location.hash = '#/booking/kitchen-b'");
+
+        press(page, "Cancel booking");
+        page.getByLabel("Reason").selectOption("other");
+        submit(page, "week-cancellation");
+
+        assertThat(api.received("POST /v1/bookings/kitchen-b/cancel")).isEqualTo(json("{'reason': 'other'}"));
+    }
+
+    @Test
     void aDeductionNamesTheCashToHandBack() {
         Page page = openWithAnOverdueDrill("cash");
         page.getByText("Damage or problem").click();
