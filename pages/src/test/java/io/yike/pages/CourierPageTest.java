@@ -71,7 +71,7 @@ class CourierPageTest extends PageTest {
         page.navigate(platform.uri() + "/courier/?at=31.229,121.472");
         assertThat(page.locator(".offer li b")).containsText(new String[] {"宁海路"});
         assertThat(page.locator(".offer")).containsText("到店即可取货");
-        assertThat(page.locator(".offer .pinned")).hasCount(3);
+        assertThat(page.locator(".offer [data-pin]")).hasCount(3);
         assertThat(Browsers.obstacles(page)).isEmpty();
         screenshot(page, "courier-offer");
         page.evaluate("""
