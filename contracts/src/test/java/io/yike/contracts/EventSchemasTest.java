@@ -76,6 +76,7 @@ class EventSchemasTest {
                     case "medicine" -> "dispensingId";
                     case "webhook" -> "endpointId";
                     case "resident" -> "erasureId";
+                    case "photo" -> "photoId";
                     case "mandate" -> "mandateId";
                     case "credit" -> "stepId";
                     case "takeback" -> "takeBackId";
