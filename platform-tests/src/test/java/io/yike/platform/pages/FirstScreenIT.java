@@ -25,7 +25,10 @@ class FirstScreenIT {
 
     private static final int CONNECTIONS = 6;
     private static final String THREE_PRICES = "document.querySelectorAll('main .cost').length >= 3";
-    private static final String IDLE = "new Promise(done => setTimeout(requestIdleCallback, 50, () => done()))";
+
+    /// A page whose rendering waits for a held stylesheet may get no idle callback, so the wait has a limit.
+    private static final String IDLE =
+            "new Promise(done => setTimeout(() => requestIdleCallback(() => done(), {timeout: 500}), 50))";
 
     @Test
     void showsAGuestTheGoodsAfterFewSteps(RunningDemo demo) throws IOException {
