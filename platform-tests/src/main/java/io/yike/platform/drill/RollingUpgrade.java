@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/// Follows the steps of `docs/operate/upgrade.md`, with both releases of one service serving at a time.
+/// Follows the steps of `docs/operate/upgrade-notes.md`, with both releases of one service serving at a time.
 @Command(name = "upgrade", description = "Upgrades from an earlier release one service at a time, without downtime.")
 final class RollingUpgrade extends Drill {
 

@@ -14,7 +14,7 @@ class UpgradeGuideTest {
     private static final Pattern SERVICE_ROW = Pattern.compile("(?m)^ +\\| ([a-z]+-service|gateway)");
 
     @ParameterizedTest
-    @ValueSource(strings = {"../docs/operate/upgrade.md", "../docs/zh/operate/upgrade.md"})
+    @ValueSource(strings = {"../docs/operate/upgrade-notes.md", "../docs/zh/operate/upgrade-notes.md"})
     void hasTheOrderAndTheSettingsOfTheDrill(String page) throws IOException {
         var guide = Files.readString(Path.of(page));
 
