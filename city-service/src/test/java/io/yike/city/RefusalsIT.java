@@ -225,6 +225,7 @@ class RefusalsIT extends CityTestBase {
                                 .withHeader("Idempotency-Key", key)
                                 .post("/v1/wishes", CityFixture.newWish("repair", 0))));
         calls.put("importAddresses", () -> office.post("/v1/address-imports", "小区,经度,纬度\n甲,121,31\n", "text/csv"));
+        calls.put("estimatePopulation", () -> office.post("/v1/population-estimates", Map.of("people", 100)));
 
         transactions.executeWithoutResult(_ -> calls.forEach((operation, call) -> {
             Caller caller = operation.equals("makeWish") ? resident : operator;
