@@ -192,11 +192,13 @@ class AccountsIT extends MoneyJourney {
         jdbc.sql("""
                         update orders set detail = jsonb_set(detail, '{acceptance,promiseAt}', to_jsonb(:recent::text))
                         where id = :id;
-                        insert into orders
-                        select twin.* from generate_series(1, 100) number, orders, jsonb_populate_record(orders, jsonb_build_object(
-                            'id', md5(:store || number::text), 'store_id', :store, 'reference', null, 'quote_id', null,
-                            'detail', jsonb_set(detail, '{acceptance,promiseAt}', to_jsonb(:old::text)))) twin
-                        where orders.id = :id
+                        insert into orders (id, store_id, detail, kind, fulfilment, buyer_role, buyer_id, goods_total,
+                            delivery_fee, currency, pay_by, latitude, longitude, unreachable, placed_at, updated_at,
+                            sequence, state, delivery, agreement)
+                        select gen_random_uuid(), :store, jsonb_set(detail, '{acceptance,promiseAt}', to_jsonb(:old::text)),
+                            kind, fulfilment, buyer_role, buyer_id, goods_total, delivery_fee, currency, pay_by, latitude,
+                            longitude, unreachable, placed_at, updated_at, sequence, state, delivery, agreement
+                        from orders, generate_series(1, 100) where id = :id
                         """)
                 .params(Map.of(
                         "id",

@@ -133,8 +133,14 @@ class DebtsIT extends MoneyJourney {
         JsonNode money = money(orderId);
         assertThat(List.of(fen(money, "forgiven"), fen(money, "unpaid"), fen(money, "paid"), fen(money, "refunded")))
                 .containsExactly(2680L, 0L, 0L, 0L);
-        assertThat(money.path("resalePossible").asBoolean()).isFalse();
+        assertThat(money.path("resalePossible").asBoolean())
+                .as("whether the store has a compensation for the goods")
+                .isEqualTo(bearer.equals("city"));
         assertThat(api.as(buyer).post("/v1/orders", inCash()).status()).isEqualTo(201);
+
+        api.as(clerk).post("/v1/orders/" + orderId + "/resale", Map.of("lines", List.of(1, 2)));
+
+        assertThat(shares(orderId)).containsEntry(shop, -400L);
     }
 
     @Test
