@@ -67,7 +67,7 @@ class FreeTextErasureIT extends AtHome {
         profile.put("features", List.of("stall"));
         TestFacility.setRule(profile, "approvalHours", 24);
         UUID stalls = facility.create(profile);
-        facility.unit(stalls, "1");
+        facility.unit(stalls, "S1");
         Map<String, Object> request = TestFacility.booking(hours(6), hours(7), stalls);
         request.putAll(Map.of(
                 "residentName",
@@ -104,6 +104,7 @@ class FreeTextErasureIT extends AtHome {
         UUID id = UUID.fromString(ok(asAnn.post("/v1/bookings", visitRequest(2, markers, "createBooking")))
                 .text("/bookingId"));
         ok(asAnn.post(path(id) + "/confirm", Map.of("payAtCounter", true)));
+        markers.noteStored();
         at(0);
         ok(keeper.post(path(id) + "/visit/departure", Map.of("workerName", markers.text("departForVisit.workerName"))));
     }

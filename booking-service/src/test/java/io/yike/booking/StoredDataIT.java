@@ -27,7 +27,15 @@ class StoredDataIT extends StoredDataTest {
                                 (SELECT token FROM public.deadline WHERE kind = 'forget-old-hand-overs'), '2026-01-01Z')
                         """),
                 "V830__listings_have_own_special_days.sql",
-                List.of("UPDATE facility SET listed = false FROM special_day WHERE facility_id = facility.id"));
+                List.of("UPDATE facility SET listed = false FROM special_day WHERE facility_id = facility.id"),
+                "V832__listings_after_a_rolling_upgrade.sql",
+                List.of(
+                        "UPDATE facility SET listed = false FROM special_day WHERE facility_id = facility.id",
+                        // Older fixtures lack these columns.
+                        """
+                        UPDATE facility SET listed = false
+                        WHERE id IN (SELECT id FROM public.facility WHERE follows_holidays AND holidays <> '{}')
+                        """));
     }
 
     @Test

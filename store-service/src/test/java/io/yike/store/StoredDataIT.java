@@ -13,7 +13,12 @@ class StoredDataIT extends StoredDataTest {
                 "V370__listings_have_the_second_name.sql",
                 listedAgain("second_name IS NOT NULL"),
                 "V830__listings_have_own_special_days.sql",
-                listedAgain("EXISTS (SELECT FROM jsonb_object_keys(hours -> 'exceptions'))"));
+                listedAgain("EXISTS (SELECT FROM jsonb_object_keys(hours -> 'exceptions'))"),
+                "V913__listings_after_a_rolling_upgrade.sql",
+                listedAgain("""
+                        (EXISTS (SELECT FROM jsonb_object_keys(hours -> 'exceptions'))
+                            OR hours #> '{holidays,followed}' = 'true' AND hours #> '{holidays,dates}' <> '[]')
+                        """));
     }
 
     /// Changing a store also logs it for the index.
