@@ -67,7 +67,7 @@ class OutletsIT extends CityTestBase {
                 .filteredOn(reach -> reach.path("category").asString().equals("pharmacy"))
                 .singleElement()
                 .satisfies(reach -> {
-                    assertThat(reach.path("secondName").asString()).isEqualTo("Sorrel Chemist");
+                    assertThat(reach.path("secondName").asString()).isEqualTo("Sorrel Óptica");
                     assertThat(reach.path("point")).isEqualTo(found.json().at("/items/0/point"));
                 }));
 
@@ -76,7 +76,7 @@ class OutletsIT extends CityTestBase {
         ApiResponse kept = city.operator()
                 .withHeader("If-Match", api.get(path).header("ETag"))
                 .put(path, edit);
-        assertThat(kept.text("/secondName")).isEqualTo("Sorrel Chemist");
+        assertThat(kept.text("/secondName")).isEqualTo("Sorrel Óptica");
         edit.put("secondName", "");
         ApiResponse removed =
                 city.operator().withHeader("If-Match", kept.header("ETag")).put(path, edit);
