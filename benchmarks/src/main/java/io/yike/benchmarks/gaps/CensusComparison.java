@@ -4,6 +4,7 @@ import io.yike.benchmarks.InvalidInputException;
 import io.yike.city.homes.Gaps;
 import io.yike.city.homes.Home;
 import io.yike.city.homes.HomeGroup;
+import io.yike.city.homes.HomeReader;
 import io.yike.city.homes.MapHomes;
 import io.yike.city.reach.CategoryOutlets;
 import io.yike.city.reach.GapMap;
@@ -51,7 +52,7 @@ final class CensusComparison {
     CensusComparison(Path extract, Path census) throws IOException {
         cells = read(census);
         streets = new Streets(StreetMap.read(extract, Runtime.getRuntime().maxMemory()));
-        map = MapHomes.read(extract, null);
+        map = HomeReader.read(extract, null);
         for (Home home : map.homes()) {
             cells.stream()
                     .filter(cell ->

@@ -4,6 +4,7 @@ import io.yike.benchmarks.InvalidInputException;
 import io.yike.benchmarks.roads.TiledExtract;
 import io.yike.city.homes.Gaps;
 import io.yike.city.homes.HomeGroup;
+import io.yike.city.homes.HomeReader;
 import io.yike.city.homes.MapHomes;
 import io.yike.city.homes.Outline;
 import io.yike.city.reach.Catchments;
@@ -121,7 +122,7 @@ public final class GapsBench implements Callable<Integer> {
         long heapBefore = usedHeap();
         lap();
         Streets streets = new Streets(StreetMap.read(file, Runtime.getRuntime().maxMemory()));
-        MapHomes map = MapHomes.read(file, null);
+        MapHomes map = HomeReader.read(file, null);
         if (map.homes().isEmpty()) {
             throw new InvalidInputException(extract, "has no homes or residential streets");
         }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A building counts fully if it is marked as a home, or is unmarked and stands on residential land. Another unmarked
 /// building of a home's size counts half, unless its land has another use. Its weight is its footprint times its
 /// floors.
-final class HomeReader {
+public final class HomeReader {
 
     /// Limits the points of the features to a third of the heap.
     private static final long HEAP_BYTES_PER_POINT = 600;
@@ -53,11 +53,19 @@ final class HomeReader {
 
     private record Piece(List<Coordinate> points, Coordinate middle, double metres) {}
 
-    HomeReader(@Nullable Box bounds) {
+    private HomeReader(@Nullable Box bounds) {
         this.bounds = bounds;
     }
 
-    MapHomes read(Path extract) throws IOException {
+    /// Reads an extract.
+    ///
+    /// @param bounds the city's bounds; null to read the whole extract
+    /// @throws io.yike.osm.UnreadableExtract if the file is no extract, or too large for the heap
+    public static MapHomes read(Path extract, @Nullable Box bounds) throws IOException {
+        return new HomeReader(bounds).read(extract);
+    }
+
+    private MapHomes read(Path extract) throws IOException {
         List<Feature<MapTags>> features =
                 Features.read(extract, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_POINT, MapTags::of);
         with(features, Use.RESIDENTIAL_LAND, Use.LAND_WITHOUT_HOMES)

@@ -1,10 +1,6 @@
 package io.yike.city.homes;
 
-import io.yike.osm.Box;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// What an OpenStreetMap extract says about where a city's people live.
 ///
@@ -16,14 +12,6 @@ public record MapHomes(List<Home> buildings, List<Home> streets, List<Home> empt
     /// A city without an extract.
     public static final MapHomes NONE =
             new MapHomes(List.of(), List.of(), List.of(), new MapPlaces(List.of(), List.of(), List.of()));
-
-    /// Reads an extract.
-    ///
-    /// @param bounds the city's bounds; null to read the whole extract
-    /// @throws io.yike.osm.UnreadableExtract if the file is no extract, or too large for the heap
-    public static MapHomes read(Path extract, @Nullable Box bounds) throws IOException {
-        return new HomeReader(bounds).read(extract);
-    }
 
     /// Whether people are assumed to live along the streets, because most of these have no buildings on the map.
     public boolean usesStreets() {

@@ -1,6 +1,7 @@
 package io.yike.city.walking;
 
 import io.yike.city.CitySettings;
+import io.yike.city.homes.HomeReader;
 import io.yike.city.homes.MapHomes;
 import io.yike.facts.CityFacts;
 import io.yike.kit.compute.LongComputation;
@@ -45,7 +46,7 @@ public class CityHomes {
                 version = current;
                 homes = extract.isEmpty()
                         ? MapHomes.NONE
-                        : READING.run(() -> MapHomes.read(extract.get(), bounds().orElse(null)));
+                        : READING.run(() -> HomeReader.read(extract.get(), bounds().orElse(null)));
             }
         } catch (IOException unreadable) {
             log.warn("Reading the homes of the extract failed: {}", unreadable.getMessage());

@@ -43,7 +43,7 @@ class MapHomesTest {
     }
 
     private MapHomes read(Path folder) throws IOException {
-        return MapHomes.read(map.write(folder.resolve("map.osm.pbf")), new Box(-1, -1, 1, degrees(10_000)));
+        return HomeReader.read(map.write(folder.resolve("map.osm.pbf")), new Box(-1, -1, 1, degrees(10_000)));
     }
 
     private static long[] weights(MapHomes homes) {
