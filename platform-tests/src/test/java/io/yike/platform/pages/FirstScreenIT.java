@@ -27,8 +27,9 @@ class FirstScreenIT {
     private static final String THREE_PRICES = "document.querySelectorAll('main .cost').length >= 3";
 
     /// A page whose rendering waits for a held stylesheet may get no idle callback, so the wait has a limit.
-    private static final String IDLE =
-            "new Promise(done => setTimeout(() => requestIdleCallback(() => done(), {timeout: 500}), 50))";
+
+    /// The page's timer fires only after the scripts that are due have run.
+    private static final String IDLE = "() => new Promise(done => setTimeout(() => setTimeout(() => done()), 100))";
 
     @Test
     void showsAGuestTheGoodsAfterFewSteps(RunningDemo demo) throws IOException {
