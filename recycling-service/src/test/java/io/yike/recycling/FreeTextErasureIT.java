@@ -153,10 +153,10 @@ class FreeTextErasureIT extends WithBookedPickups {
         ok(operator.post(
                 pickup + "/outcome",
                 Map.of("outcome", "refused", "reason", markers.text("recordPickupOutcome.reason"))));
-        markers.noteStored();
-        ok(operator.post(
-                pickup + "/corrections",
-                Map.of("outcome", "no_access", "reason", markers.text("correctPickupOutcome.reason"))));
+        String other = path(city.advanceToSlot(sofas(2, "at_door")));
+        ok(operator.post(other + "/outcome", Map.of("outcome", "collected")));
+        Map<String, Object> correction = with(partly(1), "reason", markers.text("correctPickupOutcome.reason"));
+        ok(operator.post(other + "/corrections", correction));
         UUID slot = city.slot(Duration.ofHours(5), 1);
         ok(operator.post(pickup + "/rebook", Map.of("slotId", slot, "reason", markers.text("rebookPickup.reason"))));
         ok(operator.post(
