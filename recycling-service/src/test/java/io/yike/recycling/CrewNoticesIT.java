@@ -140,7 +140,8 @@ class CrewNoticesIT extends WithBookedPickups {
         assertThat(route(crewId).at("/stops/0/maxLikelyGrams").asLong()).isEqualTo(24_000);
 
         twice(stop + "/finish", with(ALL, "weightGrams", 9000));
-        assertThat(route(crewId).at("/lastStop/maxLikelyGrams").asLong()).isEqualTo(24_000);
+        // Twice the job's estimate for a bin of 240 litres without a reading, whatever weight was reported.
+        assertThat(route(crewId).at("/lastStop/maxLikelyGrams").asLong()).isEqualTo(2 * 240 * 60);
         twice(crewPath() + "/shift/suspend", Map.of("reason", "Flat tyre"));
         twice("/v1/crews/" + other + "/shift/start", Map.of());
         ok(city.operator().post(crewPath() + "/transfer-load", Map.of("toCrewId", other)));

@@ -143,15 +143,16 @@ class PickupsIT extends RecyclingTestBase {
     @Test
     void booksInOneRequestOnlyOnTheAgreedTerms() {
         UUID resident = residentWithCredit(1);
+        UUID other = UUID.randomUUID();
         UUID slot = city.slot(Duration.ofDays(3), 9);
 
-        assertThat(requestAtOnce(resident, slot, "at_door", 2999, 0))
+        assertThat(requestAtOnce(other, slot, "at_door", 2999, 0))
                 .as("a higher price")
                 .isEqualTo("held");
-        assertThat(requestAtOnce(resident, slot, "at_door", 3000, 1))
+        assertThat(requestAtOnce(other, slot, "at_door", 3000, 1))
                 .as("less credit")
                 .isEqualTo("held");
-        assertThat(requestAtOnce(resident, slot, "at_door", 3000, 0)).isEqualTo("booked");
+        assertThat(requestAtOnce(other, slot, "at_door", 3000, 0)).isEqualTo("booked");
         assertThat(requestAtOnce(resident, slot, "credit", 3000, 0)).isEqualTo("booked");
         assertThat(requestAtOnce(resident, slot, "credit", 3000, 0))
                 .as("too little credit left")
