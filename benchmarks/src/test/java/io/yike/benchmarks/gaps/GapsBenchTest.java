@@ -16,7 +16,7 @@ import picocli.CommandLine;
 class GapsBenchTest {
 
     private static String run(Path folder, String... options) throws IOException {
-        Path extract = ExtractWriter.grid(0, 10, 41, 150)
+        Path extract = ExtractWriter.grid(0, 10, 31, 149)
                 .node(Map.of("amenity", "pharmacy", "name", "Central"), 0.0001, 10)
                 .write(folder.resolve("city.osm.pbf"));
         StringWriter out = new StringWriter();
@@ -40,10 +40,9 @@ class GapsBenchTest {
         Path census = Files.writeString(folder.resolve("census.csv"), """
                 lon,lat,population,schools,healthcare
                 10,0,9000,1,0
-                10,0.01349,1000,0,NA
+                10,0.0067,1000,0,NA
                 """);
 
-        assertThat(run(folder, "--census", census.toString()))
-                .containsPattern("schools +10 +90.0 +(49|50)\\.\\d +-(39|40)");
+        assertThat(run(folder, "--census", census.toString())).containsPattern("schools +5 +90.0 +50.0 +-40.0");
     }
 }

@@ -76,7 +76,8 @@ public record PopulatedHomes(List<Home> homes, List<PopulatedCell> people, List<
             for (int row = -1; row <= 1; row++) {
                 for (int column = -1; column <= 1; column++) {
                     Cell next = new Cell(cell.cell().row() + row, cell.cell().column() + column);
-                    all.putIfAbsent(next, new PopulatedCell(next, cell.centroid(), 0, cell.district(), cell.isEstimated()));
+                    all.putIfAbsent(
+                            next, new PopulatedCell(next, cell.centroid(), 0, cell.district(), cell.isEstimated()));
                 }
             }
         }
