@@ -118,7 +118,8 @@ class FreeTextErasureIT extends AtHome {
     }
 
     private UUID borrow(ErasureMarkers markers) {
-        UUID id = paid(ann, 0, 2, drills(2));
+        UUID id = paid(ann, 1, 3, drills(2));
+        at(1);
         handOut(id);
         ok(correct(id, Map.of("action", "undo_hand_out", "note", markers.text("correctBooking.note"))));
         Map<String, Object> returned = Map.of(

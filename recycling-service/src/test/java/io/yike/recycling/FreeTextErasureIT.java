@@ -153,10 +153,6 @@ class FreeTextErasureIT extends WithBookedPickups {
         ok(operator.post(
                 pickup + "/outcome",
                 Map.of("outcome", "refused", "reason", markers.text("recordPickupOutcome.reason"))));
-        String other = path(city.advanceToSlot(sofas(2, "at_door")));
-        ok(operator.post(other + "/outcome", Map.of("outcome", "collected")));
-        Map<String, Object> correction = with(partly(1), "reason", markers.text("correctPickupOutcome.reason"));
-        ok(operator.post(other + "/corrections", correction));
         UUID slot = city.slot(Duration.ofHours(5), 1);
         ok(operator.post(pickup + "/rebook", Map.of("slotId", slot, "reason", markers.text("rebookPickup.reason"))));
         ok(operator.post(
@@ -168,6 +164,10 @@ class FreeTextErasureIT extends WithBookedPickups {
                         "cancel",
                         "reason",
                         markers.text("cancelPickupSlots.reason"))));
+        String other = path(city.advanceToSlot(sofas(2, "at_door")));
+        ok(operator.post(other + "/outcome", Map.of("outcome", "collected")));
+        Map<String, Object> correction = with(partly(1), "reason", markers.text("correctPickupOutcome.reason"));
+        ok(operator.post(other + "/corrections", correction));
     }
 
     private UUID reportAsCrew(ErasureMarkers markers) {

@@ -1,10 +1,12 @@
 package io.yike.booking.erasure;
 
+import io.yike.contracts.event.BookingWorkerDeparted;
 import io.yike.contracts.event.PhotoReleasedByBooking;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.Recurring;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.event.PublishedEventLog;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.retention.ErasedText;
@@ -19,7 +21,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Erases the copies of an erased resident's data outside the booking tables: the reasons for adjustments, stored
-/// responses, and the photos in dispatch-service.
+/// responses and events, and the photos in dispatch-service.
 @Component
 public class TypedTexts {
 
@@ -27,13 +29,20 @@ public class TypedTexts {
     private final Adjustments adjustments;
     private final Idempotency idempotency;
     private final Outbox outbox;
+    private final PublishedEventLog publishedEvents;
     private final TransactionTemplate transactions;
 
-    TypedTexts(JdbcClient jdbc, Idempotency idempotency, Outbox outbox, TransactionTemplate transactions) {
+    TypedTexts(
+            JdbcClient jdbc,
+            Idempotency idempotency,
+            Outbox outbox,
+            PublishedEventLog publishedEvents,
+            TransactionTemplate transactions) {
         this.jdbc = jdbc;
         this.adjustments = new Adjustments(jdbc);
         this.idempotency = idempotency;
         this.outbox = outbox;
+        this.publishedEvents = publishedEvents;
         this.transactions = transactions;
     }
 
@@ -61,6 +70,8 @@ public class TypedTexts {
                 .param("id", residentId)
                 .query(Row.to(row -> row.uuid("id")))
                 .list();
+        publishedEvents.replaceText(
+                BookingWorkerDeparted.TYPE, "bookingId", bookings, "workerName", ErasedText.PLACEHOLDER);
         var mentioned = new ArrayList<>(bookings);
         mentioned.add(residentId);
         mentioned.addAll(adjustments.eraseReasons(bookings));
