@@ -4,6 +4,7 @@ import io.yike.contracts.event.ResidentForgottenByWebhook;
 import io.yike.contracts.event.WishAnswered;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.jdbc.StatementTimeout;
@@ -26,6 +27,7 @@ public class EraseResident {
     private final KnownParties knownParties;
     private final ResidentNotifications notifications;
     private final Outbox outbox;
+    private final Idempotency idempotency;
     private final Clock clock;
 
     EraseResident(
@@ -34,12 +36,14 @@ public class EraseResident {
             KnownParties knownParties,
             ResidentNotifications notifications,
             Outbox outbox,
+            Idempotency idempotency,
             Clock clock) {
         this.jdbc = jdbc;
         this.writes = writes;
         this.knownParties = knownParties;
         this.notifications = notifications;
         this.outbox = outbox;
+        this.idempotency = idempotency;
         this.clock = clock;
     }
 
@@ -143,6 +147,11 @@ public class EraseResident {
                     url = 'https://erased.invalid/', description = null
                 where party = :party
                 """).param("party", party).param("now", Row.utc(now)).update();
+        List<UUID> endpoints = jdbc.sql("select id from endpoint where party = :party")
+                .param("party", party)
+                .query(Row.to(row -> row.uuid("id")))
+                .list();
+        idempotency.eraseResponses(endpoints);
         jdbc.sql("update lane set due_at = null where endpoint_id in (select id from endpoint where party = :party)")
                 .param("party", party)
                 .update();
