@@ -19,14 +19,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Limits the steps that wait for each other before a page shows its content. Each costs a round trip.
 ///
 /// The test holds all requests, and lets six pass in each step, as the connections of HTTP/1.1 do. A slow machine may
-/// send a request one step late, so each limit is one above the need.
+/// send a request one step late, so a guest's limits are one above the need.
 @ExtendWith(RunningDemo.Resolver.class)
 class FirstScreenIT {
 
     private static final int CONNECTIONS = 6;
     private static final String THREE_PRICES = "document.querySelectorAll('main .cost').length >= 3";
-
-    /// A page whose rendering waits for a held stylesheet may get no idle callback, so the wait has a limit.
 
     /// The page's timer fires only after the scripts that are due have run.
     private static final String IDLE = "() => new Promise(done => setTimeout(() => setTimeout(() => done()), 100))";
@@ -34,16 +32,17 @@ class FirstScreenIT {
     @Test
     void showsAGuestTheGoodsAfterFewSteps(RunningDemo demo) throws IOException {
         Page home = open(demo, List.of());
-        assertSteps(home, gateway(demo).resolve("/resident/"), THREE_PRICES, 6);
+        assertSteps(home, gateway(demo).resolve("/resident/"), THREE_PRICES, 4);
 
         var centre = Api.get(home, "/city.json").path("centre");
         String storeId = Api.get(home, "/v1/products?lat=" + centre.path("lat") + "&lng=" + centre.path("lng"))
                 .at("/items/0/sizes/0/storeId")
                 .asString();
-        assertSteps(open(demo, List.of()), gateway(demo).resolve("/resident/shop/?store=" + storeId), THREE_PRICES, 6);
+        assertSteps(open(demo, List.of()), gateway(demo).resolve("/resident/shop/?store=" + storeId), THREE_PRICES, 5);
         assertThat(demo.browserErrors()).isEmpty();
     }
 
+    /// The goods wait briefly for the resident's orders, and several steps can pass meanwhile.
     @Test
     void showsAResidentTheGoodsAfterFewSteps(RunningDemo demo) throws IOException {
         Page earlier = demo.signUpResident();
@@ -99,8 +98,6 @@ class FirstScreenIT {
             page.waitForCondition(() -> step.stream().map(Route::request).allMatch(ended::contains));
         }
 
-        System.out.println("STEPS "
-                + String.join("\n  ", steps.stream().map(Object::toString).toList()));
         assertThat(steps).hasSizeLessThanOrEqualTo(limit);
         assertThat((List<?>) page.evaluate("[...earlyRequests.keys()]"))
                 .as("early requests that the page did not use")
