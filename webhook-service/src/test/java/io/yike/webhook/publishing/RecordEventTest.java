@@ -160,7 +160,7 @@ class RecordEventTest {
             mode = EnumSource.Mode.MATCH_NONE,
             names = "RECYCLING_(ALARM|STOP|CUSTODY)_.*|CELL_(HOLD|RELEASE)_REQUESTED")
     void addressesAnEventOnlyToTheRecipientKindsOfItsType(EventType type) {
-        Party owner = Party.platform(PLATFORM);
+        Party owner = type == EventType.ACCOUNT_BOOKING_ADJUSTED ? Party.facility(FACILITY) : Party.platform(PLATFORM);
         if (type != EventType.ORDER_PLACED) {
             recipientsOf(EventType.ORDER_PLACED, 1, placed());
         }
@@ -224,7 +224,8 @@ class RecordEventTest {
                 "PROJECT_.*",
                 "CIRCLE_.*",
                 "WISH_.*",
-                "APPLICATION_.*"
+                "APPLICATION_.*",
+                "ACCOUNT_.*"
             })
     void waitsUntilTheRecipientsAreKnown(EventType type) {
         RecordResult recording = record(type, 1, delivery("storeId", STORE, "courierId", COURIER));
