@@ -58,8 +58,12 @@ class FreeTextErasureIT extends AtHome {
 
         String late = markers.text("adjustBooking.reason");
         adjust(loan, late);
+        jdbc.sql("update booking_correction set note = :note where booking_id = :id")
+                .param("note", late)
+                .param("id", loan)
+                .update();
         typedTexts.eraseLeftovers();
-        assertThat(tablesWith(jdbc, late)).doesNotContain("ledger_adjustment");
+        assertThat(tablesWith(jdbc, late)).doesNotContain("ledger_adjustment", "booking_correction");
     }
 
     private void askForStalls(ErasureMarkers markers) {

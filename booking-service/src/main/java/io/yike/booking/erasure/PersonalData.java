@@ -106,13 +106,13 @@ public class PersonalData {
                 where booking_id in (select id from booking where resident_id = :id)
                 """,
                 """
+                update booking_correction set note = null
+                where booking_id in (select id from booking where resident_id = :id)
+                """,
+                """
                 update booking set resident_name = null, refusal_note = null, not_moved_note = null, booked_by = 'nobody',
                     sign = null, resident_id = :anonymousId
                 where resident_id = :id
-                """,
-                """
-                update booking_correction set note = null
-                where booking_id in (select id from booking where resident_id = :id)
                 """,
                 "update booking_series set resident_id = :anonymousId where resident_id = :id",
                 "update waiting set resident_id = :anonymousId, sign = null where resident_id = :id",

@@ -78,8 +78,14 @@ public class TypedTexts {
         idempotency.eraseResponses(mentioned);
     }
 
-    /// Erases the reasons for adjustments that an earlier release left, or that were posted after the erasure.
+    /// Erases the notes on corrections and the reasons for adjustments that an earlier release left, or that staff
+    /// have typed since the erasure.
     public void eraseLeftovers() {
+        jdbc.sql("""
+                        update booking_correction set note = null
+                        where note is not null
+                            and exists (select from booking where booking.id = booking_id and booked_by = 'nobody')
+                        """).update();
         transactions.executeWithoutResult(_ -> adjustments.eraseReasons(jdbc.sql("""
                         select booking.id from ledger_adjustment join booking on booking.id = subject_id
                         where booked_by = 'nobody' and ledger_adjustment.reason <> :erased
