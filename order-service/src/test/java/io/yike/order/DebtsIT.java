@@ -140,7 +140,10 @@ class DebtsIT extends MoneyJourney {
 
         api.as(clerk).post("/v1/orders/" + orderId + "/resale", Map.of("lines", List.of(1, 2)));
 
-        assertThat(shares(orderId)).containsEntry(shop, -400L);
+        // Once the goods are back on the shelf, the bearer is left with only the delivery fee.
+        boolean isOfCity = bearer.equals("city");
+        assertThat(shares(orderId).getOrDefault(shop, 0L)).isEqualTo(isOfCity ? 0L : -400L);
+        assertThat(shares(orderId).getOrDefault("city", 0L)).isEqualTo(isOfCity ? -400L : 0L);
     }
 
     @Test
