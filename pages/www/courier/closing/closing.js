@@ -41,7 +41,8 @@ const closed = new Set();
 trip.showPay = (orderId, pay) => {
   if (current?.delivery.orderId !== orderId) return false;
   const closing = Object.assign(current, { pay });
-  requestJson('GET', `/v1/accounts/courier:${trip.id}`).then(
+  const party = `courier:${trip.id}`;
+  requestJson('GET', `/v1/accounts/${party}`).then(
     ({ cashHeld }) => {
       closing.cashHeld = cashHeld;
       redraw();

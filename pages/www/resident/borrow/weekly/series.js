@@ -131,7 +131,7 @@ export function seriesView(id) {
                 () => {
                   terms = null;
                 },
-                cachedGet(`/v1/bookings/${series.occurrences[series.occurrences.length - 1]?.bookingId}`),
+                series.occurrences.slice(-1).map(({ bookingId }) => cachedGet(`/v1/bookings/${bookingId}`))[0],
               )
             : nothing
         }`;
