@@ -93,11 +93,7 @@ export const equipmentCard = ({ onShift, shiftEndsAt, vehicle, coolBox }) =>
         VEHICLES.map(kind => [kind, texts.vehicles[kind]]),
         kind => saveEquipment({ vehicle: /** @type {Courier['vehicle']} */ (kind) }),
       )}
-      ${
-        onShift
-          ? field(texts.until, shiftEndsAt, shiftEndOptions(shiftEndsAt), saveShiftEnd)
-          : nothing
-      }
+      ${onShift ? field(texts.until, shiftEndsAt, shiftEndOptions(shiftEndsAt), saveShiftEnd) : nothing}
     </div>
     <label class="pick"
       ><input

@@ -75,7 +75,12 @@ function cellFrame(point) {
 }
 
 const linesOf = memoized(
-  (/** @type {HomeMap | null} */ unmapped, /** @type {NamedGap | undefined} */ gap, /** @type {string} */ at, /** @type {boolean} */ isSmall) => {
+  (
+    /** @type {HomeMap | null} */ unmapped,
+    /** @type {NamedGap | undefined} */ gap,
+    /** @type {string} */ at,
+    /** @type {boolean} */ isSmall,
+  ) => {
     const point = at && chosenPoint();
     return [
       ...unmappedLines(unmapped, isSmall ? 0.75 : 1.5),

@@ -62,7 +62,10 @@ export function reportPage(shown, state) {
   const { summary } = shown;
   const study = state?.study ?? null;
   const gaps = summary.gaps.slice(0, MAX_ROWS);
-  const place = [...gaps.flatMap(gap => pointsOf(gap.outline)), ...(study ? sitesOf(study) : []).map(site => site.point)];
+  const place = [
+    ...gaps.flatMap(gap => pointsOf(gap.outline)),
+    ...(study ? sitesOf(study) : []).map(site => site.point),
+  ];
   return html`<main class="gap-report">
     <div class="row wrap gap-controls">
       <a class="button" href=${viewLink({ as: '' })}>${icon('back')}${texts.backToMap}</a>
