@@ -231,7 +231,7 @@ class ClosedShopPageIT {
     private static JsonNode call(Person person, String method, String path, String body) {
         return JsonMapper.shared().valueToTree(person.page().evaluate("""
                 async ([method, path, body]) => {
-                  const { requestJson, newIdempotencyKey } = await import('/shared/api.js');
+                  const { requestJson, newIdempotencyKey } = await yikeModules.load('/shared/api.js');
                   return requestJson(method, path, { body: JSON.parse(body) ?? undefined, key: newIdempotencyKey() });
                 }""", List.of(method, path, body)));
     }

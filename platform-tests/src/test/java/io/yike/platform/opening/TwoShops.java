@@ -115,6 +115,7 @@ record TwoShops(FirstDay day, CodeSender sms, Path outputs) {
                 .sees("OpenStreetMap contributors")
                 .fill("Address", "20 Garden Street")
                 .press("Deliver here")
+                .press("Pick up instead")
                 .sees("Stores nearby");
         buyer.page().evaluate("localStorage.taps = 0");
         buyer.press("Add to cart: " + CITY.item()).press("Add to cart: 冬枣");

@@ -25,7 +25,7 @@ class GapJourneyIT {
         link(city, "Planning").click();
         button(city, "Category").click();
         button(city, "See all").click();
-        link(city, CARE).click();
+        city.locator(".gap-menu").getByText(CARE).click();
         assertThat(city.locator(".gap-headline")).containsText("have no care for the elderly");
         assertThat(city.locator(".gap-tag").first()).isVisible();
         assertThat(Browsers.obstacles(city)).isEmpty();

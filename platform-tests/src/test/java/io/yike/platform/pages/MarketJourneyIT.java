@@ -114,6 +114,7 @@ class MarketJourneyIT {
         keeper.getByLabel("User name").fill("rosa-" + run);
         keeper.getByLabel("New password").first().fill(UUID.randomUUID().toString());
         press(keeper, "Create login");
+        ShoppingJourneyIT.link(keeper, "Set up later").click();
         assertThat(keeper.locator("h1")).containsText(name);
         return keeper;
     }
