@@ -394,12 +394,12 @@ public final class SyntheticCity implements DemoCity {
         return requireLoaded(workloads).startLunches();
     }
 
-    /// Opens a campaign, and returns when residents have competed for its vouchers and spent them.
     public SideLoad startIndependentShops() {
         var registry = Registry.in(stack.demoFolder(), district.seed());
         return IndependentShopsRush.start(new IndependentShops(requireLoaded(workloads), registry));
     }
 
+    /// Opens a campaign, and returns when residents have competed for its vouchers and spent them.
     public VoucherRush startVouchers() {
         return requireLoaded(workloads).startVouchers();
     }

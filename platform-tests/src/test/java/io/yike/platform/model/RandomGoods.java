@@ -19,9 +19,8 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /// Orders from independent stores whose item numbers, barcodes, names and sizes collide, and of whose goods some are
-/// not
-/// counted. The stores decline, stay silent, pass orders on, pause and reopen. The buyer must get the chosen goods, and
-/// an order may fail only if no store can supply them.
+/// not counted. The stores decline, stay silent, pass orders on, pause and reopen. The buyer must get the chosen goods,
+/// and an order may fail only if no store can supply them.
 final class RandomGoods {
 
     /// Out of reach of every [District].
