@@ -42,21 +42,28 @@ record ComposeCity(DrillRun run, DataFolder home) {
             "deploy/postgres/10-databases.sh",
             "deploy/rabbitmq/with-accounts.sh");
 
-    /// Writes the settings with `deploy/compose init`.
-    void create() throws IOException, InterruptedException {
-        checkOut(DataOption.checkout());
+    /// Copies a checkout's Compose files, and writes the settings.
+    void create(Path checkout, String tag) throws IOException, InterruptedException {
+        checkOut(checkout);
+        if (Files.exists(file("deploy/compose"))) {
+            init();
+        } else {
+            initByHand();
+        }
+        addDrillSettings(tag);
+    }
+
+    private void init() throws IOException, InterruptedException {
         script(
                 "init",
                 "--name=Drill",
                 "--country=CN",
                 "--streets=" + drawStreets(),
                 "--public-url=http://127.0.0.1:" + run.freePort());
-        addDrillSettings(ContainerDrill.CURRENT_TAG);
     }
 
     /// Writes the settings as an operator of release 0.5.0 did: the example, with a secret for each required variable.
-    void createFrom(Path release) throws IOException {
-        checkOut(release);
+    private void initByHand() throws IOException {
         Files.copy(drawStreets(), map());
         Files.setPosixFilePermissions(map(), PosixFilePermissions.fromString("rw-r--r--"));
         Files.copy(file("deploy/compose.env.example"), file(".env"));
@@ -69,7 +76,6 @@ record ComposeCity(DrillRun run, DataFolder home) {
         String address = "127.0.0.1:" + run.freePort();
         set("YIKE_HTTP_PORT", address);
         set("YIKE_PUBLIC_URL", "http://" + address);
-        addDrillSettings(ContainerDrill.PREVIOUS_TAG);
         // On a busy host, that release's health checks crash PostgreSQL and use up RabbitMQ's memory.
         Files.writeString(
                 file("docker-compose.yml"),

@@ -69,11 +69,11 @@ final class ComposeFaults extends ContainerDrill {
     private void open(DrillRun run, ComposeCity city) throws Exception {
         if (Files.notExists(city.file(".env"))) {
             if (includes(UPGRADE)) {
-                city.createFrom(previousRelease().orElseThrow());
+                city.create(previousRelease().orElseThrow(), previousTag());
             } else {
-                city.create();
+                city.create(DataOption.checkout(), CURRENT_TAG);
             }
-        } else if (includes(UPGRADE) && !PREVIOUS_TAG.equals(city.variables().get("DRILL_TAG"))) {
+        } else if (includes(UPGRADE) && !previousTag().equals(city.variables().get("DRILL_TAG"))) {
             throw new IOException("the kept installation is already upgraded; leave out the step upgrade");
         }
         city.set("DRILL_JAVA_OPTIONS", javaOptions());
@@ -87,13 +87,13 @@ final class ComposeFaults extends ContainerDrill {
     }
 
     /// The guide stops the city for an upgrade, so the clients pause. The volumes and `.env` stay.
-    private static void upgrade(DrillRun run, ComposeCity city) throws Exception {
+    private void upgrade(DrillRun run, ComposeCity city) throws Exception {
         run.await("an order is delivered", STARTS_WITHIN, () -> {
             run.sleep(Duration.ofSeconds(2));
             return DeliveredOrders.placedSince(run.addresses(), Instant.EPOCH) > 0;
         });
         run.closeCity();
-        run.note("upgrading from " + PREVIOUS_TAG);
+        run.note("upgrading from " + previousTag());
         city.saveLogs("containers-before-upgrade");
         city.checkOut(DataOption.checkout());
         city.set("DRILL_TAG", CURRENT_TAG);

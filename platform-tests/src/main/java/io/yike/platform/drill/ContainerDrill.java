@@ -35,8 +35,8 @@ abstract class ContainerDrill extends Drill {
     static final Duration STARTS_WITHIN = Duration.ofMinutes(20);
     static final String UPGRADE = "upgrade";
     static final String CURRENT_TAG = "latest";
-    static final String PREVIOUS_TAG = "0.5.0";
 
+    private static final String RELEASES = "release 0.5.0 or later";
     private static final int ORDERS_BETWEEN_FAULTS = 3;
 
     /// Some orders stay open for longer, because a real city waits ten minutes for its last store.
@@ -48,7 +48,7 @@ abstract class ContainerDrill extends Drill {
     @Option(
             names = "--from",
             paramLabel = "DIR",
-            description = "A built checkout of release " + PREVIOUS_TAG + ", which the step upgrade installs first.")
+            description = "A built checkout of " + RELEASES + ", which the step upgrade installs first.")
     private @Nullable Path from;
 
     @Option(
@@ -77,8 +77,8 @@ abstract class ContainerDrill extends Drill {
         if (from == null
                 ? includes(UPGRADE)
                 : !Files.isDirectory(from.resolve("gateway/target"))
-                        || PreviousRelease.of(from) != PreviousRelease.FIFTH) {
-            throw misuse("the step upgrade needs --from, a built checkout of release " + PREVIOUS_TAG);
+                        || PreviousRelease.of(from).compareTo(PreviousRelease.FIFTH) < 0) {
+            throw misuse("the step upgrade needs --from, a built checkout of " + RELEASES);
         }
     }
 
@@ -94,6 +94,11 @@ abstract class ContainerDrill extends Drill {
 
     final Optional<Path> previousRelease() {
         return Optional.ofNullable(from).map(Path::toAbsolutePath);
+    }
+
+    /// The tag of the images of the release that `--from` names.
+    final String previousTag() {
+        return PreviousRelease.of(previousRelease().orElseThrow()).version();
     }
 
     final String javaOptions() {

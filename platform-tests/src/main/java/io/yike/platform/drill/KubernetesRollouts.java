@@ -58,7 +58,7 @@ final class KubernetesRollouts extends ContainerDrill {
         install(run, cell);
         begin(run, cell.addresses(), cell.broker());
         if (includes(UPGRADE)) {
-            requireTag(run, cell, "Before the upgrade", PREVIOUS_TAG);
+            requireTag(run, cell, "Before the upgrade", previousTag());
             beforeFault(run, "running helm upgrade");
             cell.apply(DataOption.checkout(), CURRENT_TAG, javaOptions());
             requireTag(run, cell, "After the upgrade", CURRENT_TAG);
@@ -80,7 +80,7 @@ final class KubernetesRollouts extends ContainerDrill {
             cell.saveLogs("pods-before-rollback");
             beforeFault(run, "running helm rollback");
             cell.helm("rollback", "yike", "--wait", "--timeout=30m");
-            requireTag(run, cell, "After the rollback", PREVIOUS_TAG);
+            requireTag(run, cell, "After the rollback", previousTag());
         }
         finish(run, begun);
         awaitPods(run, cell);
@@ -98,7 +98,7 @@ final class KubernetesRollouts extends ContainerDrill {
             cell.prepare();
             run.note("installing the chart");
             if (includes(UPGRADE)) {
-                cell.apply(previousRelease().orElseThrow(), PREVIOUS_TAG, javaOptions());
+                cell.apply(previousRelease().orElseThrow(), previousTag(), javaOptions());
             } else {
                 cell.apply(DataOption.checkout(), CURRENT_TAG, javaOptions());
             }

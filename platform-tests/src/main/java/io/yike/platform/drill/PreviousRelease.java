@@ -45,7 +45,7 @@ enum PreviousRelease {
                 .findFirst();
     }
 
-    private String version() {
+    String version() {
         return "0." + number + ".0";
     }
 
