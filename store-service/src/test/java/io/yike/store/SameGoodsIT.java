@@ -7,6 +7,7 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
+import io.yike.kit.testing.Tokens;
 import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.time.Instant;
@@ -186,6 +187,10 @@ class SameGoodsIT {
         String offer = "/v1/offers/" + city.awaitOffer(order, far);
 
         assertThat(city.pos(far).get(offer).text("/ageRestricted")).isEqualTo("true");
+        var lines = List.of(Map.of("sku", "1", "quantity", 1, "seenAtStoreId", near));
+        var quote = Map.of("fulfilment", "pickup", "destination", city.point(0), "onlyStoreId", far, "lines", lines);
+        assertThat(api.as(Tokens.service()).post("/v1/serviceability", quote).body())
+                .contains("\"ageRestricted\":true");
     }
 
     @Test

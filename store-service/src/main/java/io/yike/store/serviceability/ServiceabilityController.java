@@ -197,13 +197,14 @@ class ServiceabilityController implements ServiceabilityApi {
             if (item == null || missingQuantity == line.getQuantity()) {
                 continue;
             }
-            ageRestricted |= item.restriction().isAgeRestricted();
+            ShelfItem seen = Objects.requireNonNullElse(seenItems.find(line.getSeenAtStoreId(), line.getSku()), item);
+            ageRestricted |=
+                    item.restriction().isAgeRestricted() || seen.restriction().isAgeRestricted();
             Integer grams = line.getWeightGrams();
             Money itemPrice =
                     question.getStoreId() == null ? item.price() : counterPrice(result.indexedStore(), line, item);
             Money price = grams == null ? itemPrice : new Weight(grams, itemPrice).price();
-            Label shown = Objects.requireNonNullElse(seenItems.find(line.getSeenAtStoreId(), line.getSku()), item)
-                    .label();
+            Label shown = seen.label();
             ItemName secondName = shown.secondName();
             lines.add(new PricedLineJson(line.getSku(), line.getQuantity() - missingQuantity, money(price))
                     .name(shown.name().full())
