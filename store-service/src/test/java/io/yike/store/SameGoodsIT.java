@@ -223,6 +223,24 @@ class SameGoodsIT {
     }
 
     @Test
+    void unlistedGoodsThatAreCancelledInTheStoreAreNoReturnedBag() {
+        UUID order = UUID.randomUUID();
+        Map<String, Object> line = new HashMap<>(city.line(1, "bag", 1, false));
+        line.put("unlisted", Map.of("name", "Groceries", "ageCheck", false, "needsNoLicence", true));
+        Map<String, Object> placed = city.placed(order, List.of(line));
+        placed.putAll(Map.of("kind", "counter", "storeId", near));
+        city.sendEvent("order.placed.v1", order, 1, placed);
+        city.authorise(order, clock.instant().plusSeconds(600));
+        city.awaitRouting(order, "accepted");
+
+        city.cancel(order);
+        city.awaitRouting(order, "released");
+
+        assertThat(city.pos(near).get("/v1/stores/" + near + "/returned-bags").body())
+                .contains("\"items\":[]");
+    }
+
+    @Test
     void residentsDoNotSeeTheItemThatACounterOrderCreatesUntilTheStoreDescribesIt() {
         UUID order = UUID.randomUUID();
         Map<String, Object> placed = city.placed(order, List.of(city.line(1, "misc", 1, false)));

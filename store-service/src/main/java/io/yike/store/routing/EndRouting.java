@@ -206,7 +206,10 @@ public class EndRouting {
         Offer offer = offerId == null ? null : routings.findOffer(offerId).orElseThrow();
         boolean leftStock = true;
         if (leftAt == null) {
-            leftStock = !stock.release(order.id(), now);
+            // A bag of only unlisted goods never had a reservation.
+            leftStock = !stock.release(order.id(), now)
+                    && offer != null
+                    && !offer.stock().isEmpty();
         } else {
             stock.sell(
                     order.id(),
