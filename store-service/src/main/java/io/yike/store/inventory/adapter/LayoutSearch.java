@@ -78,7 +78,7 @@ final class LayoutSearch {
                 sheets.stream().map(each -> each.sample().sheet()).toList(),
                 heading.places(),
                 sheet.named(),
-                TemplateRows.find(sheet.sample().rows()),
+                TemplateRows.find(sheet.sample().rows(), sheet.named()),
                 ofBranch == null ? -1 : ofBranch.place(),
                 branch,
                 price == null ? List.of() : sheet.examples(sheet.revealingRows(List.of(price)), price::cell),

@@ -37,12 +37,12 @@ record ListSheet(
     private static final int MAX_COLUMNS = 256;
 
     static ListSheet read(TableSample sample, Columns known, DecimalMark mark, Predicate<String> isKnownSku) {
-        Map<Long, String> template = TemplateRows.find(sample.rows());
+        Heading named = known.read(sample.headings());
+        Map<Long, String> template = TemplateRows.find(sample.rows(), named);
         Set<List<String>> seen = new HashSet<>();
         List<TableRow> rows = sample.rows().stream()
                 .filter(row -> !template.containsKey(row.line()) && seen.add(row.cells()))
                 .toList();
-        Heading named = known.read(sample.headings());
         boolean isUpdate = !(named.has("name") && ItemColumns.hasCodeAndPrice(named))
                 && !hintsAtNameAndPrice(named)
                 && Stream.of(ItemColumns.priceField(named), "onHand", "onSale", "saleStatus")

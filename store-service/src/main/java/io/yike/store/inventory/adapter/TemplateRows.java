@@ -2,6 +2,7 @@ package io.yike.store.inventory.adapter;
 
 import io.yike.tables.DecimalMark;
 import io.yike.tables.Figure;
+import io.yike.tables.Heading;
 import io.yike.tables.TableRow;
 import java.util.HashMap;
 import java.util.List;
@@ -15,11 +16,14 @@ import java.util.stream.IntStream;
 final class TemplateRows {
 
     private static final int FIRST_ROWS = 12;
-    private static final String EXAMPLE = "(?:示例|样例|范例|範例|例如|例|example|exemplo|ejemplo|exemple|esempio|beispiel)";
+    private static final String EXAMPLE = "(?:示例|样例|范例|範例|例如|example|exemplo|ejemplo|exemple|esempio|beispiel)";
 
     /// Matches "Example", "Example: Cola", "Cola (example)" and "Example product".
     private static final Pattern MARKED = Pattern.compile(
-            "(?i)^" + EXAMPLE + " ?(?:[0-9]?$|[:：]|商品|数据|product|item)|[(（【\\[]" + EXAMPLE + "[)）】\\]]|^e\\.g\\. ");
+            "(?i)^" + EXAMPLE + " ?(?:[0-9]?$|[:：]|商品|数据|product|item)|[(（【\\[]" + EXAMPLE + "[)）】\\]]|^e\\.g\\. |^例 ?[:：]");
+
+    /// Matches `例` at the start of a row. Elsewhere it is a menu's standard portion, as in `白切鸡（例）`.
+    private static final Pattern MARKED_BRIEFLY = Pattern.compile("^例 ?[0-9]?$|^[(（【\\[]例[)）】\\]]");
 
     /// Matches "4-7行为示例" and "rows 4 to 7 are examples".
     private static final Pattern RANGE =
@@ -27,8 +31,11 @@ final class TemplateRows {
 
     private TemplateRows() {}
 
-    /// Returns the reason for skipping each such row, by line number.
-    static Map<Long, String> find(List<TableRow> rows) {
+    /// Returns the reason for skipping each such row, by line number. A file with the API's headings has none.
+    static Map<Long, String> find(List<TableRow> rows, Heading named) {
+        if (ItemColumns.areOfTheApi(named)) {
+            return Map.of();
+        }
         Map<Long, String> skipped = new HashMap<>();
         int announced = 0;
         for (int i = 0; i < Math.min(rows.size(), FIRST_ROWS); i++) {
@@ -42,6 +49,7 @@ final class TemplateRows {
                             + 1;
                 }
             } else if (row.cells().stream().anyMatch(MARKED.asPredicate())
+                    || MARKED_BRIEFLY.matcher(row.cell(0)).find()
                     || (announced > 0
                             && fillsRareColumn(row, rows.subList(Math.min(i + announced, rows.size()), rows.size())))) {
                 skipped.put(row.line(), "example");

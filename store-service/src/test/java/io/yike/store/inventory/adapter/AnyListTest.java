@@ -199,6 +199,13 @@ class AnyListTest {
     }
 
     @Test
+    void takesNeitherAStandardPortionNorAProgramsRowForAnExample() throws IOException {
+        assertThat(read("商品名称,单位,价格（元）\n（例）米饭,份,2\n烧鹅,例,68\n白切鸡（例）,份,48\n", Map.of()))
+                .containsExactly("烧鹅 6800", "白切鸡（例） 4800");
+        assertThat(read("sku,name,price\nt1,Example item,300\n", Map.of())).containsExactly("Example item 300");
+    }
+
+    @Test
     void readsPricesWithSignsAndUnits() throws IOException {
         assertThat(settings("龙井茶,260元/斤\n白瓷杯,18元/个\n竹茶盘,90元\n", Map.of()))
                 .extracting(
