@@ -143,6 +143,19 @@ class TillIT {
     }
 
     @Test
+    void aRejectedRowKeepsItsItemOnSaleWhateverIdentifiesIt() {
+        String imports = path + "/imports?priceUnit=minor&stockSource=till&dropAbsent=true";
+        String start = "sku,name,price,onHand\nsalt,Salt,200,5\n";
+        owner.post(imports, start + "can,Can,500,24\nT/1,Tea,300,5\n,Bun,200,5\n300,Soap,100,5\n", "text/csv");
+
+        ApiResponse second =
+                owner.post(imports, start + "6901234567892,Can,500,1.5\nT/1,Tea,300,many\n,Bun,200,many\n", "text/csv");
+
+        assertThat(second.text("/rejected")).isEqualTo("3");
+        assertThat(offSale()).containsExactly("300");
+    }
+
+    @Test
     void anItemIsCountedOnceTheTillsFileHasStockOfIt() {
         String imports = path + "/imports?priceUnit=minor&stockSource=till&uncounted=missing";
         owner.post(imports, "sku,name,price\ntea,Tea,300\nbun,Bun,200\n", "text/csv");

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Collects, line by line, the changes that a dry run of an import would make.
+/// Collects, line by line, the changes that a dry run of an import would make, and the items that a file lists.
 final class ExpectedChanges {
 
     private static final int PRICES_SHOWN = 100;
@@ -35,7 +35,6 @@ final class ExpectedChanges {
     private final StoreRules rules;
     private final Instant now;
     private final ListedItems listed = new ListedItems();
-    private final ListedItems rejectedCells = new ListedItems();
     private final NewCategories categories = new NewCategories();
     private final List<PriceMove> prices = new ArrayList<>();
     private final Map<String, Goods> firstGoods = new LinkedHashMap<>();
@@ -66,8 +65,6 @@ final class ExpectedChanges {
     }
 
     void recordError(LineError error) {
-        // The line may be too broken to say which cell is the item number, but its item is not absent.
-        error.cells().forEach(cell -> rejectedCells.put(cell.strip(), Availability.UNCHANGED));
         if ("price".equals(error.field())
                 && Set.of("price_zero", "item_incomplete").contains(error.code())) {
             withoutPrice++;
@@ -150,9 +147,7 @@ final class ExpectedChanges {
         List<String> batch;
         do {
             batch = items.skusOnSale(store.id(), last, BATCH_SIZE);
-            batch.stream()
-                    .filter(sku -> !listed.has(sku) && !rejectedCells.has(sku))
-                    .forEach(absent::add);
+            batch.stream().filter(sku -> !listed.has(sku)).forEach(absent::add);
             last = batch.isEmpty() ? last : batch.getLast();
         } while (batch.size() == BATCH_SIZE);
         return absent;

@@ -8,6 +8,7 @@ import io.yike.store.inventory.ItemImports.ItemImport;
 import io.yike.store.inventory.ItemImports.LineError;
 import io.yike.store.inventory.ItemImports.State;
 import io.yike.store.inventory.domain.Item;
+import io.yike.store.ranking.Codes;
 import io.yike.store.registering.domain.Author;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.RestrictedCategories;
@@ -16,11 +17,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -37,6 +42,7 @@ public class ImportItems {
 
     private final ItemImports imports;
     private final Items items;
+    private final Barcodes barcodes;
     private final SetItems setItems;
     private final RestrictedCategories restricted;
     private final StoreIndex index;
@@ -48,6 +54,7 @@ public class ImportItems {
     ImportItems(
             ItemImports imports,
             Items items,
+            Barcodes barcodes,
             SetItems setItems,
             RestrictedCategories restricted,
             StoreIndex index,
@@ -57,6 +64,7 @@ public class ImportItems {
             PlatformTransactionManager transactions) {
         this.imports = imports;
         this.items = items;
+        this.barcodes = barcodes;
         this.setItems = setItems;
         this.restricted = restricted;
         this.index = index;
@@ -145,7 +153,7 @@ public class ImportItems {
                 batch.add(mode.apply(line));
                 if (batch.size() == settings.importBatch()) {
                     Optional<ItemImport> applied =
-                            applyBatch(progress, batch, lines.report(), review, mode.author(), changes, null);
+                            applyBatch(progress, batch, lines.report(), review, mode, changes, null);
                     if (applied.isEmpty()) {
                         return new ReadOutcome.Superseded();
                     }
@@ -156,7 +164,7 @@ public class ImportItems {
             if (mode.dropsAbsent() && !started.isDryRun()) {
                 // The import finishes only afterwards, so that a retry after a crash also drops the items.
                 Optional<ItemImport> applied =
-                        applyBatch(progress, batch, lines.report(), review, mode.author(), changes, null);
+                        applyBatch(progress, batch, lines.report(), review, mode, changes, null);
                 if (applied.isEmpty()) {
                     return new ReadOutcome.Superseded();
                 }
@@ -165,7 +173,7 @@ public class ImportItems {
                 dropAbsent(progress, changes);
             }
             Optional<ItemImport> finished =
-                    applyBatch(progress, batch, lines.report(), review, mode.author(), changes, hash);
+                    applyBatch(progress, batch, lines.report(), review, mode, changes, hash);
             ended = true;
             return finished.<ReadOutcome>map(ReadOutcome.Finished::new).orElseGet(ReadOutcome.Superseded::new);
         } finally {
@@ -198,7 +206,7 @@ public class ImportItems {
             List<Line> batch,
             ImportReport report,
             ImportReview review,
-            Author author,
+            ImportMode mode,
             ExpectedChanges changes,
             @Nullable String hash) {
         Instant now = clock.instant();
@@ -206,7 +214,10 @@ public class ImportItems {
             imports.liftStatementTimeout();
             List<LineError> errors = new ArrayList<>();
             List<Line.Valid> validLines = validLines(batch, errors);
-            validLines.forEach(line -> changes.markListed(line.setting().sku()));
+            Author author = mode.author();
+            if (progress.isDryRun() || mode.dropsAbsent()) {
+                listedSkus(progress.storeId(), batch).forEach(changes::markListed);
+            }
             if (review.isRequested()) {
                 Map<Long, ImportDoubt> doubts = findDoubts(
                         progress, validLines, setItems.evaluate(progress.storeId(), author, updates(validLines)));
@@ -241,6 +252,23 @@ public class ImportItems {
         return Objects.requireNonNull(applied);
     }
 
+    /// Returns the SKUs that the lines name, directly or by a barcode. The item of a rejected line is not absent.
+    private Set<String> listedSkus(UUID storeId, List<Line> batch) {
+        Set<String> codes = batch.stream().flatMap(ImportItems::codes).collect(Collectors.toCollection(HashSet::new));
+        Set<String> keys = codes.stream().filter(Codes::isCode).map(Codes::key).collect(Collectors.toSet());
+        barcodes.owners(storeId, keys).values().forEach(codes::addAll);
+        return codes;
+    }
+
+    /// In a line that is too broken to show its code, any cell may be the code.
+    private static Stream<String> codes(Line line) {
+        return switch (line) {
+            case Line.Valid valid -> Stream.of(valid.setting().sku());
+            case Line.Invalid invalid ->
+                invalid.sku() == null ? invalid.error().cells().stream().map(String::strip) : Stream.of(invalid.sku());
+        };
+    }
+
     private Map<Long, ImportDoubt> findDoubts(
             ItemImport progress, List<Line.Valid> lines, List<SetItems.Evaluation> evaluations) {
         return ImportDoubt.find(lines, evaluations, restricted.rulesOf(progress.storeId()));
@@ -254,14 +282,7 @@ public class ImportItems {
             ItemImport progress, List<Line.Valid> lines, ImportReview review, Author author, ExpectedChanges changes) {
         List<ItemSetting> updates = updates(lines);
         if (!progress.isDryRun()) {
-            List<ItemDecision> applied = setItems.setAll(progress.storeId(), author, updates);
-            for (ItemDecision decision : applied) {
-                // A line may name its item by a barcode.
-                if (decision instanceof ItemDecision.Applied(Item item)) {
-                    changes.markListed(item.sku());
-                }
-            }
-            return applied;
+            return setItems.setAll(progress.storeId(), author, updates);
         }
         List<ItemDecision> decisions = new ArrayList<>();
         List<SetItems.Evaluation> evaluations = setItems.evaluate(progress.storeId(), author, updates);
@@ -277,9 +298,6 @@ public class ImportItems {
                     changes.recordChange(evaluation.before(), after);
                 }
             }
-            if (evaluation.before() != null) {
-                changes.markListed(evaluation.before().sku());
-            }
             decisions.add(decision);
         }
         return decisions;
@@ -291,7 +309,7 @@ public class ImportItems {
         for (Line line : batch) {
             switch (line) {
                 case Line.Valid validLine -> validLines.add(validLine);
-                case Line.Invalid(LineError error) -> errors.add(error);
+                case Line.Invalid(LineError error, _) -> errors.add(error);
             }
         }
         return validLines;

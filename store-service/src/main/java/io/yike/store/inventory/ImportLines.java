@@ -29,7 +29,15 @@ public interface ImportLines extends Closeable {
             }
         }
 
-        record Invalid(LineError error) implements Line {}
+        /// A line that is rejected.
+        ///
+        /// @param sku the code by which it names its item; null if the line is too broken to show one
+        record Invalid(LineError error, @Nullable String sku) implements Line {
+
+            public Invalid(LineError error) {
+                this(error, null);
+            }
+        }
     }
 
     /// The file as a whole cannot be read in its format. None of its lines has been applied.

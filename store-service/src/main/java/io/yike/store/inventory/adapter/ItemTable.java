@@ -263,7 +263,8 @@ final class ItemTable implements ImportLines {
                 return new Line.Invalid(new LineError(row.line(), "sku", "may_be_number", null, row.cells()));
             }
             if (mayBeTaxCode(row, validLine.setting().statement().taxRate())) {
-                return new Line.Invalid(new LineError(row.line(), "taxRate", "malformed", null, row.cells()));
+                return new Line.Invalid(
+                        new LineError(row.line(), "taxRate", "malformed", null, row.cells()), fields.get("sku"));
             }
             if (hasNamesakeAtOtherPrice(validLine.setting(), fields)) {
                 return new Line.Invalid(new LineError(row.line(), "name", "name_twice", null, row.cells()));
@@ -310,7 +311,7 @@ final class ItemTable implements ImportLines {
                         terms,
                         table.decimalMark())
                 .read(true);
-        return line instanceof Line.Invalid(LineError error)
+        return line instanceof Line.Invalid(LineError error, _)
                         && tillRows.canOmit(error)
                         && fields.remove(error.field()) != null
                 ? parse(row, fields)

@@ -159,7 +159,9 @@ final class LineFields {
                                     isTable || (unitGrams != null && unitGrams > Units.PIECE))
                             .withCounting(counting(onHand != null)));
         } catch (InvalidField invalid) {
-            return new Line.Invalid(new LineError(line, invalid.field, invalid.code, null, cells));
+            return new Line.Invalid(
+                    new LineError(line, invalid.field, invalid.code, null, cells),
+                    invalid.field.equals("sku") ? null : fields.get("sku"));
         }
     }
 
