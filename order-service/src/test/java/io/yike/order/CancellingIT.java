@@ -68,6 +68,23 @@ class CancellingIT extends Journey {
                 .isEqualTo("courier");
     }
 
+    @Test
+    void replaysACancellationThatAReleaseWithoutSoldOutLinesStored() {
+        UUID orderId = accepted(delivery());
+        String key = UUID.randomUUID().toString();
+        String path = "/v1/orders/" + orderId + "/cancel";
+        var client = asPlatform().withHeader("Idempotency-Key", key);
+        ApiResponse first = client.post(path, Map.of("reason", "too_slow"));
+        int stored = jdbc.sql("update idempotency_key set request_hash = encode(sha256(?::bytea), 'hex') where key = ?")
+                .params("[\"" + orderId + "\",{\"reason\":\"too_slow\"}]", key)
+                .update();
+
+        ApiResponse retried = client.post(path, Map.of("reason", "too_slow"));
+
+        assertThat(stored).isOne();
+        assertThat(retried.json()).isEqualTo(first.json());
+    }
+
     private ApiResponse terms(UUID orderId) {
         return asPlatform().get("/v1/orders/" + orderId + "/cancellation-terms?reason=too_slow");
     }

@@ -270,6 +270,10 @@ class OrderController implements OrdersApi {
             throw Wire.refused("currency_mismatch", "The order is paid in another currency", "feeAtMost.currency");
         }
         var soldOut = SoldOutLines.of(cancelReason, request.getLines());
+        if (soldOut.numbers().isEmpty()) {
+            // An empty list would change the request's hash, and so refuse a retry across an upgrade from 0.6.0.
+            request.setLines(null);
+        }
         return idempotency.once(
                 "cancelOrder",
                 idempotencyKey,
