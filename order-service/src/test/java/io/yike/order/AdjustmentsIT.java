@@ -65,6 +65,26 @@ class AdjustmentsIT extends MoneyJourney {
                 .isEqualTo("store");
     }
 
+    @Test
+    void publishesTheCompensationThatAStoreReturns() {
+        UUID orderId = broughtBack(ready(delivery()), "resident");
+        awaitField(orderId, "/payment/status", "captured");
+        asOperator().post("/v1/orders/" + orderId + "/refunds", Map.of("reason", "goodwill", "bearer", "city"));
+        published.await("order.refunded.v1", orderId);
+        long before = shares(orderId).getOrDefault(SHOP, 0L);
+
+        api.as(store).post("/v1/orders/" + orderId + "/resale", Map.of("lines", List.of(1, 2)));
+
+        JsonNode event = published.await(
+                "account.order_adjusted.v1",
+                (JsonNode each) -> each.toString().contains(orderId.toString())
+                        && each.at("/data/kind").asString().equals("compensation"));
+        assertThat(event.at("/data/party").asString()).isEqualTo(SHOP);
+        assertThat(event.at("/data/amount").asLong())
+                .isNegative()
+                .isEqualTo(shares(orderId).getOrDefault(SHOP, 0L) - before);
+    }
+
     private String awaitShare(UUID orderId, String party) {
         JsonNode event = published.await(
                 "account.order_adjusted.v1",

@@ -149,9 +149,7 @@ public class SettleOrder {
                     .filter(entry -> entry.party().equals(store))
                     .map(Entry::amount)
                     .reduce(owed, Money::minus);
-            post(orderId, kind, Shares.ofCompensation(difference, carrier, store), at)
-                    .ifPresent(journal ->
-                            accountEvents.publish(journal, AccountOrderAdjusted.Kind.COMPENSATION, null, null));
+            postCompensation(orderId, kind, Shares.ofCompensation(difference, carrier, store), at);
         }
     }
 
@@ -175,7 +173,13 @@ public class SettleOrder {
         List<Entry> entries = returned.stream()
                 .flatMap(each -> Shares.ofCompensation(each.amount().negated(), each.payer(), store).stream())
                 .toList();
-        post(orderId, GOODS_CHECKED, entries, at);
+        postCompensation(orderId, GOODS_CHECKED, entries, at);
+    }
+
+    private void postCompensation(UUID orderId, String kind, List<Entry> entries, Instant at) {
+        post(orderId, kind, entries, at)
+                .ifPresent(
+                        journal -> accountEvents.publish(journal, AccountOrderAdjusted.Kind.COMPENSATION, null, null));
     }
 
     /// Returns all entries of an order.
