@@ -3,6 +3,8 @@ package io.yike.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.booking.erasure.TypedTexts;
+import io.yike.kit.security.Caller;
+import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.ErasureMarkers;
 import io.yike.kit.testing.EventSender;
@@ -10,6 +12,7 @@ import io.yike.kit.testing.Tokens;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -39,6 +42,36 @@ class FreeTextErasureIT extends AtHome {
         UUID loan = borrow(markers);
         markers.assertAllStored();
 
+        eraseAnn();
+
+        markers.assertAllErased();
+
+        String late = markers.text("adjustBooking.reason");
+        adjust(loan, late);
+        jdbc.sql("update booking_correction set note = :note where booking_id = :id")
+                .param("note", late)
+                .param("id", loan)
+                .update();
+        typedTexts.eraseLeftovers();
+        assertThat(tablesWith(jdbc, late)).doesNotContain("ledger_adjustment", "booking_correction");
+    }
+
+    @Test
+    void countsAnotherFacilitysKeeperAsAResidentWhenItReleasesTheirPhotos() {
+        UUID loan = paid(ann, 1, 3, drills(2));
+        UUID photoId = UUID.randomUUID();
+        var parties = Tokens.caller(Role.RESIDENT, "resident:" + ann, "facility:" + UUID.randomUUID())
+                .parties();
+        ok(api.as(new Caller("ann", "pages", Set.of(Role.RESIDENT, Role.KEEPER), parties))
+                .post(path(loan) + "/damages", Map.of("description", "Bent", "photoIds", List.of(photoId))));
+
+        eraseAnn();
+
+        assertThat(events.await("photo.released_by_booking.v1", photoId).at("/data/attachedByStaff"))
+                .hasToString("false");
+    }
+
+    private void eraseAnn() {
         UUID erasureId = UUID.randomUUID();
         sender.send(
                 "/order-service",
@@ -53,17 +86,6 @@ class FreeTextErasureIT extends AtHome {
                         "erasedAt",
                         clock.instant().toString()));
         events.await("resident.forgotten_by_booking.v1", erasureId);
-
-        markers.assertAllErased();
-
-        String late = markers.text("adjustBooking.reason");
-        adjust(loan, late);
-        jdbc.sql("update booking_correction set note = :note where booking_id = :id")
-                .param("note", late)
-                .param("id", loan)
-                .update();
-        typedTexts.eraseLeftovers();
-        assertThat(tablesWith(jdbc, late)).doesNotContain("ledger_adjustment", "booking_correction");
     }
 
     private void askForStalls(ErasureMarkers markers) {

@@ -19,7 +19,6 @@ import io.yike.contracts.booking.model.NewDamageJson;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
-import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.util.List;
@@ -111,8 +110,7 @@ class ChargesController implements MoneyApi {
                                 report.getPhoto(),
                                 Objects.requireNonNullElse(report.getPhotoIds(), List.of()),
                                 currentCaller.get().subject(),
-                                currentCaller.get().has(Role.KEEPER)
-                                        || currentCaller.get().has(Role.OPERATOR))
+                                Refusals.manages(currentCaller.get(), booking.facilityId()))
                         .map(damage -> ResponseEntity.status(HttpStatus.CREATED).body(wire(damage)))
                         .orElseThrow(() -> Refusals.unprocessable(
                                 "unit_unknown", "The unit is not part of this booking", "unitId")));
