@@ -135,8 +135,7 @@ public class PlanBatch {
     }
 
     /// Covers the pause between two rounds, and twice a round's time limit. If the holder dies, no courier gets an
-    /// offer
-    /// until the lease expires.
+    /// offer until the lease expires.
     private Duration leaseTime() {
         return settings.assignment().every().multipliedBy(5).dividedBy(3);
     }

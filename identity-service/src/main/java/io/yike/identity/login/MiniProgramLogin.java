@@ -21,8 +21,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /// Logs a resident in with the phone number that WeChat has verified in the mini program.
 ///
 /// Only the browser that posts WeChat's code with its own CSRF token is logged in. The mini program's native pages
-/// never
-/// call this service, so they cannot complete a login that another person has started.
+/// never call this service, so they cannot complete a login that another person has started.
 final class MiniProgramLogin extends OncePerRequestFilter {
 
     private final MiniProgram miniProgram;
