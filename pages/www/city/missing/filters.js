@@ -199,8 +199,8 @@ export function filters(summary, study) {
   return html`<div class="gap-filters" role="group" aria-label=${texts.whatToSee}>
     ${menu('kinds', html`${categoryPicture(kind)}<span class="sr">${texts.whichKind}: </span><span>${kindName(kind)}</span>${icon('down')}`, () => kindsMenu(summary))}
     ${minutes}<span class="gap-wide">${more()}</span>
-    ${study && sitesOf(study).length && !as ? beforeAndAfter(study) : nothing}
     ${menu('layers', html`${sign('sliders')}<span class="gap-word">${texts.layers}</span>`, layers)}
     <span class="gap-wide">${table()}</span>
+    ${study && sitesOf(study).length && !as ? beforeAndAfter(study) : nothing}
   </div>`;
 }
