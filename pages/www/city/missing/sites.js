@@ -56,7 +56,7 @@ function curve(study) {
           ? nothing
           : svg`<text x=${x(at)} y="134" text-anchor="middle">${at === 1 ? texts.oneMore : at}</text>`,
       )}
-      <text x=${LEFT} y=${y(shares[0] ?? 0) + 18} text-anchor="start" class="from">${labels[0]}</text>
+      <text x=${LEFT} y=${y(shares[0] ?? 0) + 18} text-anchor="start">${labels[0]}</text>
       ${
         shares.length > 1
           ? svg`<circle cx=${x(1)} cy=${y(shares[1] ?? 0)} r="6"></circle><text x=${x(1)} y=${y(shares[1] ?? 0) - 10} text-anchor="middle">${labels[1]}</text>`
