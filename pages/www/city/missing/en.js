@@ -154,8 +154,9 @@ export default {
 
   wouldReach: (kind, minutes, count) =>
     `would be within ${aWalk(minutes)} of ${many(count, 'new outlet', 'new outlets')}: ${kind.toLowerCase()}.`,
-  wouldWalkLess: (kind, count, before, after) =>
-    `would be nearer to ${many(count, 'new outlet', 'new outlets')}: ${kind.toLowerCase()}. The city’s average walk falls from ${before} to ${after} min.`,
+  minutesUnit: 'min',
+  wouldWalkLess: (kind, count) =>
+    `The average walk without and with ${many(count, 'new outlet', 'new outlets')}: ${kind.toLowerCase()}.`,
   fromTo: (before, after) => `${before} % today → ${after} % within reach`,
   fromPlannedTo: (before, after) => `${before} % with planned projects → ${after} %`,
   outlets: count => many(count, 'outlet', 'outlets'),

@@ -31,7 +31,8 @@ export function gapsHeadline(summary) {
   const people = roundedPeople(beyond + far, summary);
   const known = near + within + beyond + far;
   if (!known) return html`<p class="note"><span>${texts.allUnknown}</span></p>`;
-  return html`${headline({ people, sentence: texts.lack(kindName(summary.category), summary.minutes, people) }, summary)}
+  const sentence = texts.lack(kindName(summary.category), summary.minutes, people);
+  return html`${headline({ number: formatNumber(people), unit: texts.peopleUnit(people), isGood: !people, sentence }, summary)}
   ${shareBar(
     Object.entries({ near, within, beyond, far }),
     texts.withinReach(percentOf(near + within, known, summary)),

@@ -20,11 +20,11 @@ export const estimateMark = result =>
   result.isPopulationEstimated ? html`<span class="chip estimate push">${texts.estimate}</span>` : nothing;
 
 /**
- * A large number of people, and the sentence that continues it.
- * @param {{people: number, isGain?: boolean, sentence: string}} figure
+ * A large figure, and the sentence that continues or explains it.
+ * @param {{number: string, unit: string, isGood: boolean, sentence: string}} figure
  * @param {{category: string, isPopulationEstimated?: boolean}} result
  */
-export function headline({ people, isGain, sentence }, result) {
+export function headline({ number, unit, isGood, sentence }, result) {
   const kind = kindName(result.category);
   const from = sentence.toLowerCase().lastIndexOf(kind.toLowerCase());
   const to = from + kind.length;
@@ -32,8 +32,7 @@ export function headline({ people, isGain, sentence }, result) {
     from < 0 ? sentence : html`${sentence.slice(0, from)}<b>${sentence.slice(from, to)}</b>${sentence.slice(to)}`;
   return html`<div class="gap-headline" aria-live="polite" aria-atomic="true">
     <p class="row wrap">
-      <strong class=${isGain || !people ? 'gain' : ''}
-        >${isGain ? '+' : ''}${formatNumber(people)} <span>${texts.peopleUnit(people)}</span></strong
+      <strong class=${isGood ? 'gain' : ''}>${number} <span>${unit}</span></strong
       >${estimateMark(result)}
     </p>
     <p>${words}</p>

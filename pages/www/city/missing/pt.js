@@ -155,8 +155,9 @@ export default {
 
   wouldReach: (kind, minutes, count) =>
     `passariam a ter ${kind.toLowerCase()} até ${minutes} min a pé, com mais ${many(count, 'estabelecimento', 'estabelecimentos')}.`,
-  wouldWalkLess: (kind, count, before, after) =>
-    `ficariam mais perto de ${kind.toLowerCase()}, com mais ${many(count, 'estabelecimento', 'estabelecimentos')}. O percurso médio desce de ${grouped(before)} para ${grouped(after)} min.`,
+  minutesUnit: 'min',
+  wouldWalkLess: (kind, count) =>
+    `O percurso médio a pé, sem e com ${many(count, 'novo estabelecimento', 'novos estabelecimentos')}: ${kind.toLowerCase()}.`,
   fromTo: (before, after) => `${grouped(before)} % hoje → ${grouped(after)} % com acesso`,
   fromPlannedTo: (before, after) => `${grouped(before)} % com os projetos → ${grouped(after)} %`,
   outlets: count => many(count, 'local', 'locais'),

@@ -90,7 +90,10 @@ export function reportPage(shown, state) {
           ${study ? sitesColumn(study, summary.targetPercent) : html`<p>${state?.error ? errorMessage(state.error) : texts.looking}</p>`}
         </section>
         <footer class="soft">
-          <p><b>${texts.method}</b> · ${peopleNote(summary)} ${methodNote(summary)} ${texts.siteMethod}</p>
+          <p>
+            <b>${texts.method}</b> · ${peopleNote(summary)} ${methodNote(summary)}
+            ${study?.aim === 'walk' ? nothing : texts.siteMethod}
+          </p>
           ${about?.credit ? html`<p>${texts.mapCredit(about.credit)} ${about.creditUrl}</p>` : nothing}
         </footer>
       </article>

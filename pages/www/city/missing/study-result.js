@@ -20,15 +20,21 @@ const reachedAfter = study => study.curve.at(-1)?.people ?? study.reachedBefore;
 export function sitesHeadline(study, goal) {
   const { people, reachedBefore, walkBefore, walkAfter } = study;
   const [sites, after, kind] = [sitesOf(study), reachedAfter(study), kindName(study.category)];
+  const gained = roundedPeople(after - reachedBefore, study);
+  // Several sites can shorten one person's walk, so their people cannot be added up.
   const figure =
     walkBefore === undefined || walkAfter === undefined
-      ? { people: after - reachedBefore, isGain: true, sentence: texts.wouldReach(kind, study.minutes, sites.length) }
+      ? {
+          number: `+${formatNumber(gained)}`,
+          unit: texts.peopleUnit(gained),
+          sentence: texts.wouldReach(kind, study.minutes, sites.length),
+        }
       : {
-          people: sites.reduce((sum, site) => sum + site.people, 0),
-          isGain: true,
-          sentence: texts.wouldWalkLess(kind, sites.length, walkBefore, walkAfter),
+          number: `${formatNumber(walkBefore)} → ${formatNumber(walkAfter)}`,
+          unit: texts.minutesUnit,
+          sentence: texts.wouldWalkLess(kind, sites.length),
         };
-  return html`${headline({ ...figure, people: roundedPeople(figure.people, study) }, study)}
+  return html`${headline({ ...figure, isGood: true }, study)}
   ${shareBar(
     Object.entries({ served: reachedBefore, gained: after - reachedBefore, left: people - after }),
     (study.planned?.length ? texts.fromPlannedTo : texts.fromTo)(

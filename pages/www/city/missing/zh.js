@@ -157,12 +157,9 @@ export default {
 
   wouldReach: (/** @type {string} */ kind, /** @type {number} */ minutes, /** @type {number} */ count) =>
     `在新开 ${count} 家${kind}后，步行 ${minutes} 分钟即可到达。`,
-  wouldWalkLess: (
-    /** @type {string} */ kind,
-    /** @type {number} */ count,
-    /** @type {number} */ before,
-    /** @type {number} */ after,
-  ) => `在新开 ${count} 家${kind}后走得更近，全城平均步行时间从 ${before} 分钟减到 ${after} 分钟。`,
+  minutesUnit: '分钟',
+  wouldWalkLess: (/** @type {string} */ kind, /** @type {number} */ count) =>
+    `新开 ${count} 家${kind}前后的平均步行时间。`,
   fromTo: (/** @type {number} */ before, /** @type {number} */ after) => `覆盖率 ${before} % → ${after} %`,
   fromPlannedTo: (/** @type {number} */ before, /** @type {number} */ after) =>
     `含已立项的项目 ${before} % → ${after} %`,

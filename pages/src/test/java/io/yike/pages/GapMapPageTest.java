@@ -78,6 +78,7 @@ class GapMapPageTest extends PageTest {
         assertThat(page.locator(".gap-panel")).containsText("Only 1 site helps.");
         assertThat(page.locator(".gap-panel")).containsText("points on streets, not vacant spaces");
         assertThat(page.locator("output")).hasText("3 outlets");
+        screenshot(page, "gap-study");
         assertThat(Browsers.obstacles(page)).isEmpty();
         button(page, "Start project").click();
         page.getByLabel("Owner").fill("Health office");
@@ -105,6 +106,7 @@ class GapMapPageTest extends PageTest {
         assertThat(question.path("gap")).isEqualTo(json("{'lat': 41.1425, 'lng': -8.6155}"));
         assertThat(question.path("count").asInt()).isEqualTo(1);
         assertThat(page.locator(".gap-sites")).containsText("Their walk: 11 → 5 min");
+        screenshot(page, "gap-study-phone");
     }
 
     @Test
@@ -124,6 +126,29 @@ class GapMapPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
         String pdf = new String(page.pdf(new Page.PdfOptions().setFormat("Letter")), StandardCharsets.ISO_8859_1);
         assertThat(Pattern.compile("/Type /Page\\b").matcher(pdf).results()).hasSize(1);
+    }
+
+    @Test
+    void aStudyForShortWalksShowsTheAverageWalkAndTheWholeCategory() {
+        api.stub("GET /v1/rulebook", """
+                {'rules': {'categories': [{'code': 'pharmacy', 'tier': 'basic', 'minutes': 8,
+                                           'name': {'en': 'Pharmacy or medicine counter'}}]}}""");
+        api.stub(
+                "POST /v1/site-studies",
+                STUDY.replace("'spaces': 0", "'spaces': 0, 'aim': 'walk', 'walkBefore': 12.4, 'walkAfter': 10.1"));
+        Page page = open(1366);
+
+        page.getByText("Where to open").click();
+
+        assertThat(page.locator(".gap-headline strong")).hasText("12.4 → 10.1 min");
+        for (int width : new int[] {1366, 1024, 600}) {
+            page.setViewportSize(width, 768);
+            assertThat(button(page, "With 1 more")).isVisible();
+            assertThat(page.locator(".gap-kind > span:not(.sr)")
+                            .evaluate("name => name.scrollWidth - name.clientWidth"))
+                    .isEqualTo(0);
+            screenshot(page, "gap-study-" + width);
+        }
     }
 
     @Test
