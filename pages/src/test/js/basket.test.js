@@ -11,11 +11,19 @@ const inHours = hours => new Date(Date.now() + hours * 3_600_000).toISOString();
 const linesOf = cart => cart.basket.lines.map(line => `${line.quantity} ${line.sku}`);
 
 /** Opens the shop as a resident, or as a guest if `user` is empty. */
-async function openCart({ device = newDevice(), user = 'ana', ways = [], roundId = '', isAgent = false } = {}) {
+async function openCart({
+  device = newDevice(),
+  user = 'ana',
+  ways = [],
+  roundId = '',
+  isAgent = false,
+  api = {},
+} = {}) {
   device.localStorage.removeItem('kept person');
   const session = async () =>
     user ? Response.json({ subject: user, roles: [], parties: [], ways }) : Response.json({}, { status: 401 });
-  const load = visit({ device, fetch: session });
+  const fetch = async path => (api[path.split('?')[0]] ? Response.json(api[path.split('?')[0]]) : session());
+  const load = visit({ device, fetch });
   await (await load('resident/offline.js')).loadCurrentUser();
   Object.assign((await load('resident/shared/frame.js')).me, { id: user, isAgent });
   const cart = await load('resident/shop/basket.js');
@@ -206,4 +214,27 @@ test("shows another store's special price, unless that store supplies it later",
     [shown('now', 'now'), shown('later', 'later'), shown('sold_out', 'later'), shown('now', 'later')],
     ['s2 7 960', 's2 7 960', 's2 7 960', 's1 milk 1250'],
   );
+});
+
+test("another store's item with the SKU of a programme's goods still has a minimum order", async () => {
+  const api = {
+    '/v1/allowances': { items: [{ programmeId: 'p', storeIds: ['a'], goods: [{ sku: 'tea' }] }] },
+    '/v1/delivery-fee': { fee: yuan(400), minimumOrder: yuan(1000) },
+  };
+  const lackingAt = async storeId => {
+    const cart = await openCart({ api });
+    const { belowMinimumBy } = await cart.load('resident/shop/cart-total.js');
+    const { refresh } = await cart.load('resident/shared/cache.js');
+    cart.setQuantity({ ...TEA, storeId }, 1);
+    cart.plan.supplies.set(`${storeId} tea`, { seller: { storeId, distanceMetres: 500 } });
+    // The first call requests the fee, and the second the programmes.
+    for (let call = 0; call < 2; call++) {
+      belowMinimumBy();
+      await refresh();
+    }
+    return belowMinimumBy();
+  };
+
+  assert.equal(await lackingAt('a'), undefined);
+  assert.deepEqual(await lackingAt('b'), yuan(350));
 });

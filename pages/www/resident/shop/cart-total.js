@@ -1,9 +1,7 @@
 /// The cart's total as the buyer will pay it: with each order's delivery fee, and less a programme's subsidy.
 import { formatMoney } from '../../shared/i18n.js';
-import { cachedGet } from '../shared/cache.js';
-import { me } from '../shared/frame.js';
 import { basket, basketTotal } from './basket.js';
-import { allowancesPath, deliveryFee, sellers } from './catalogue.js';
+import { deliveryFee, sellers } from './catalogue.js';
 import { storeGroups } from './groups/plan.js';
 import { cartSubsidy, programmeFields, programmeLines } from './programmes/allowances.js';
 import { texts } from './texts.js';
@@ -56,10 +54,6 @@ export function totalToPay() {
  */
 export function belowMinimumBy() {
   const [minimum, total] = [basket.fulfilment === 'delivery' ? deliveryFee()?.minimumOrder : undefined, basketTotal()];
-  if (!minimum || !total || total.amount >= minimum.amount) return undefined;
-  /** @type {import('../../types.js').Allowance[]} */
-  const allowances = (me.id && cachedGet(allowancesPath())?.items) || [];
-  return allowances.some(({ goods }) => goods.some(({ sku }) => basket.lines.some(line => line.sku === sku)))
-    ? undefined
-    : { ...minimum, amount: minimum.amount - total.amount };
+  if (!minimum || !total || total.amount >= minimum.amount || programmeLines().length) return undefined;
+  return { ...minimum, amount: minimum.amount - total.amount };
 }

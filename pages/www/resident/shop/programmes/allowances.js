@@ -8,7 +8,7 @@ import { localDate, formatDay, formatMoney, commonTexts } from '../../../shared/
 import { loadStored } from '../../offline.js';
 import { cachedGet, loadErrorOf } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
-import { basket, costOf, scope } from '../basket.js';
+import { basket, costOf, scope, supplyOf } from '../basket.js';
 import { allowancesPath, findSizes, point, sameAsQuery, where } from '../catalogue.js';
 import { texts } from './texts.js';
 
@@ -126,7 +126,7 @@ export function programmeRuleText(quote) {
   if (!allowance) return '';
   const lacksGoods = quote?.reason?.startsWith('item_');
   const lacking = coveredLines(allowance).filter(
-    line => lacksGoods || quote?.missing?.some(({ sku }) => sku === line.sku),
+    line => lacksGoods || quote?.missing?.some(({ sku }) => sku === (supplyOf(line).sku ?? line.sku)),
   );
   return lacking.length
     ? texts.needsProgramme(lacking.map(nameOf).join(commonTexts.comma), programmeName(allowance))
