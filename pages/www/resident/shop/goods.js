@@ -206,7 +206,9 @@ function header(query, store) {
       </form>
       ${tabs()}
     </header>
-    <a class="promise tinted" href=${savedAddresses().length ? '#/door/shop' : '#/place'}
+    <a
+      class="promise tinted ${deliveryPlace() ? '' : 'no-address'}"
+      href=${savedAddresses().length ? '#/door/shop' : '#/place'}
       ><b>${(store?.promise ?? promiseText()) || commonTexts.loading}</b
       ><span class="to"
         >${
