@@ -1,4 +1,4 @@
-/// The texts of the deliveries that a courier can take without an offer.
+/// The texts of the screen after a hand-over.
 import { loadTexts } from '../../shared/i18n.js';
 
 /** @type {typeof import('./zh.js').default} */
