@@ -2,7 +2,6 @@
 import { redraw, html, icon } from '../../shared/render.js';
 import { queueImport } from '../../shared/lazy.js';
 import { commonTexts } from '../../shared/i18n.js';
-import { loadStored } from '../offline.js';
 import { goTo, routeParts, lazyPage, me, openPage } from '../shared/frame.js';
 import { cachedGet, withData } from '../shared/cache.js';
 import {
@@ -12,7 +11,7 @@ import {
   pieceCount,
   scope,
   syncBasketAcrossTabs,
-  pendingOrderKey,
+  checkPendingOrder,
 } from './basket.js';
 import { point } from './catalogue.js';
 import { currentAddress, importAddresses, isNewDevice, deliveryPlace, savedAddresses } from './addresses.js';
@@ -108,13 +107,7 @@ function view() {
  * @param {Promise<unknown>} addresses settles when the delivery address is known
  */
 async function loadReorder(addresses) {
-  // An order that was being placed when the user left the page comes first.
-  const placed = loadStored(pendingOrderKey())
-    ? queueImport(() => import('./checkout/quote.js'))
-        .then(({ resumePlacedOrder }) => resumePlacedOrder())
-        .catch(() => false)
-    : false;
-  if (await placed) return;
+  if (await checkPendingOrder()) return;
   const { again, tour } = Object.fromEntries(new URLSearchParams(location.search));
   if (again) await (await queueImport(() => import('./reorder.js'))).orderAgain(again, addresses);
   else if (tour) (await queueImport(() => import('./tour-cart.js'))).fillForTour(tour);
