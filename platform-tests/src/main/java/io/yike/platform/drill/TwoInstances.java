@@ -80,9 +80,8 @@ final class TwoInstances extends Drill {
                 new BrowserLogins(run.addresses().gateway(), run.city().players())) {
             run.startLoad();
             logins.start();
-            // A cold JVM is slow without any fault.
             run.awaitOrders(30);
-            awaitLogins(run, logins, 5);
+            awaitWarmUp(run, logins);
             noteMemory(run);
 
             var outages = new ArrayList<Outage>();
@@ -93,7 +92,7 @@ final class TwoInstances extends Drill {
                 outages.add(new Outage(service, killed, run.now()));
             }
             run.awaitOrders(1);
-            awaitLogins(run, logins, 1);
+            awaitLogin(run, logins);
             noteMemory(run);
             outages.forEach(outage -> checkGaps(run, outage, logins));
 
@@ -129,9 +128,18 @@ final class TwoInstances extends Drill {
         return now;
     }
 
-    private static void awaitLogins(DrillRun run, BrowserLogins logins, int count) throws Exception {
-        int target = logins.times().size() + count;
-        run.await("people log in", Duration.ofMinutes(3), () -> logins.times().size() >= target);
+    /// Cold JVMs can saturate a small machine for minutes, and then miss the goal without any fault.
+    private static void awaitWarmUp(DrillRun run, BrowserLogins logins) throws Exception {
+        run.note("waiting until logins are quick");
+        run.await("15 logins succeed within 30 s; on a slow machine, lower --rate", Duration.ofMinutes(10), () -> {
+            Instant since = run.now().minusSeconds(30);
+            return logins.times().stream().filter(since::isBefore).count() >= 15;
+        });
+    }
+
+    private static void awaitLogin(DrillRun run, BrowserLogins logins) throws Exception {
+        int before = logins.times().size();
+        run.await("somebody logs in", Duration.ofMinutes(3), () -> logins.times().size() > before);
     }
 
     private static void checkGaps(DrillRun run, Outage outage, BrowserLogins logins) {
