@@ -71,7 +71,14 @@ public record PostgresServer(String url, String user, String password) {
                     // if it is a member of that role.
                     statement.execute("GRANT \"" + name + "\" TO CURRENT_USER");
                 }
-                statement.execute("CREATE DATABASE \"" + name + "\" OWNER \"" + name + "\" STRATEGY " + strategy);
+                // A server that was installed without a locale defaults to SQL_ASCII.
+                String encoding =
+                        isUtf8(connection, "template1") ? "" : " TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C'";
+                statement.execute(
+                        "CREATE DATABASE \"" + name + "\" OWNER \"" + name + "\" STRATEGY " + strategy + encoding);
+            } else if (!isUtf8(connection, name)) {
+                throw new SQLException(name + " exists, but its encoding is not UTF8. To convert it, restore a backup"
+                        + " with another postgresql.prefix");
             }
             statement.execute("REVOKE ALL ON DATABASE \"" + name + "\" FROM PUBLIC");
         }
@@ -84,6 +91,14 @@ public record PostgresServer(String url, String user, String password) {
     /// Returns a database's address without connecting.
     public DatabaseAddress address(String name, String rolePassword) {
         return new DatabaseAddress(url.replaceFirst("(//[^/]+/)\\w+", "$1" + name), name, rolePassword);
+    }
+
+    /// The services' queries use `normalize` and the collation `pg_c_utf8`, which need this encoding.
+    private static boolean isUtf8(Connection connection, String database) throws SQLException {
+        return exists(
+                connection,
+                "SELECT 1 FROM pg_database WHERE datname = ? AND encoding = pg_char_to_encoding('UTF8')",
+                database);
     }
 
     private static boolean exists(Connection connection, String query, String name) throws SQLException {

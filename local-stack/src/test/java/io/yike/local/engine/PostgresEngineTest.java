@@ -102,6 +102,23 @@ class PostgresEngineTest {
     }
 
     @Test
+    void usesOnlyUtf8DatabasesWhateverTheServersDefault() throws Exception {
+        var engine = engine();
+        try (var _ = RunningEngine.start(folder, engine)) {
+            var server = engine.server();
+            var admin = new DatabaseAddress(server.url(), server.user(), server.password());
+            execute(admin, "ALTER DATABASE template1 RENAME TO unused");
+            execute(admin, "CREATE DATABASE template1 TEMPLATE template0 ENCODING 'SQL_ASCII' LOCALE_PROVIDER libc LOCALE 'C'");
+            execute(admin, "CREATE DATABASE store");
+
+            assertThat(setting(server.database("order", "one", true), "server_encoding"))
+                    .isEqualTo("UTF8");
+            assertThatThrownBy(() -> server.database("store", "two", true))
+                    .hasMessageContaining("store exists, but its encoding is not UTF8");
+        }
+    }
+
+    @Test
     void stopsByItselfAlthoughAClientIsConnected() throws Exception {
         var engine = engine();
         try (var running = RunningEngine.start(folder, engine);
