@@ -17,7 +17,7 @@ export default {
   adjusted: name => `${name}: an operator posted an adjustment`,
   refunded: name => `${name}: the customer got a refund`,
   compensated: name => `${name}: compensation`,
-  compensatedWhy: 'The party at fault pays for a failed or refunded order.',
+  compensatedWhy: 'The party at fault pays for a failed or refunded order, except for restocked goods.',
   correctedByCourier: name => `${name} was corrected by the courier`,
   corrected: name => `${name} was corrected by an operator`,
   corrections: {

@@ -18,7 +18,7 @@ export default {
   adjusted: name => `${name}: um operador lançou um acerto`,
   refunded: name => `${name}: o cliente foi reembolsado`,
   compensated: name => `${name}: indemnização`,
-  compensatedWhy: 'Uma encomenda falhada ou reembolsada é paga pelo responsável.',
+  compensatedWhy: 'Uma encomenda falhada ou reembolsada é paga pelo responsável, exceto os artigos repostos.',
   correctedByCourier: name => `${name} foi corrigida pelo estafeta`,
   corrected: name => `${name} foi corrigida por um operador`,
   corrections: {

@@ -15,7 +15,7 @@ export default {
   adjusted: (/** @type {string} */ name) => `${name}：运营人员做了调账`,
   refunded: (/** @type {string} */ name) => `${name}：已向顾客退款`,
   compensated: (/** @type {string} */ name) => `${name}：赔偿`,
-  compensatedWhy: '订单失败或退款的损失由责任方承担。',
+  compensatedWhy: '订单失败或退款的损失由责任方承担，重新上架的商品除外。',
   correctedByCourier: (/** @type {string} */ name) => `${name} 已由骑手更正`,
   corrected: (/** @type {string} */ name) => `${name} 已由运营人员更正`,
   corrections: {
