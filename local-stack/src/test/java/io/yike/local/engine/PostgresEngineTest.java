@@ -108,7 +108,9 @@ class PostgresEngineTest {
             var server = engine.server();
             var admin = new DatabaseAddress(server.url(), server.user(), server.password());
             execute(admin, "ALTER DATABASE template1 RENAME TO unused");
-            execute(admin, "CREATE DATABASE template1 TEMPLATE template0 ENCODING 'SQL_ASCII' LOCALE_PROVIDER libc LOCALE 'C'");
+            execute(
+                    admin,
+                    "CREATE DATABASE template1 TEMPLATE template0 ENCODING 'SQL_ASCII' LOCALE_PROVIDER libc LOCALE 'C'");
             execute(admin, "CREATE DATABASE store");
 
             assertThat(setting(server.database("order", "one", true), "server_encoding"))

@@ -139,7 +139,8 @@ final class TwoInstances extends Drill {
 
     private static void awaitLogin(DrillRun run, BrowserLogins logins) throws Exception {
         int before = logins.times().size();
-        run.await("somebody logs in", Duration.ofMinutes(3), () -> logins.times().size() > before);
+        run.await(
+                "somebody logs in", Duration.ofMinutes(3), () -> logins.times().size() > before);
     }
 
     private static void checkGaps(DrillRun run, Outage outage, BrowserLogins logins) {

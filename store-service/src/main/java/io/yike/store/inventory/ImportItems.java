@@ -163,8 +163,7 @@ public class ImportItems {
             }
             if (mode.dropsAbsent() && !started.isDryRun()) {
                 // The import finishes only afterwards, so that a retry after a crash also drops the items.
-                Optional<ItemImport> applied =
-                        applyBatch(progress, batch, lines.report(), review, mode, changes, null);
+                Optional<ItemImport> applied = applyBatch(progress, batch, lines.report(), review, mode, changes, null);
                 if (applied.isEmpty()) {
                     return new ReadOutcome.Superseded();
                 }
@@ -172,8 +171,7 @@ public class ImportItems {
                 batch.clear();
                 dropAbsent(progress, changes);
             }
-            Optional<ItemImport> finished =
-                    applyBatch(progress, batch, lines.report(), review, mode, changes, hash);
+            Optional<ItemImport> finished = applyBatch(progress, batch, lines.report(), review, mode, changes, hash);
             ended = true;
             return finished.<ReadOutcome>map(ReadOutcome.Finished::new).orElseGet(ReadOutcome.Superseded::new);
         } finally {
@@ -309,7 +307,7 @@ public class ImportItems {
         for (Line line : batch) {
             switch (line) {
                 case Line.Valid validLine -> validLines.add(validLine);
-                case Line.Invalid(LineError error, _) -> errors.add(error);
+                case Line.Invalid(LineError error, String _) -> errors.add(error);
             }
         }
         return validLines;

@@ -311,7 +311,7 @@ final class ItemTable implements ImportLines {
                         terms,
                         table.decimalMark())
                 .read(true);
-        return line instanceof Line.Invalid(LineError error, _)
+        return line instanceof Line.Invalid(LineError error, String _)
                         && tillRows.canOmit(error)
                         && fields.remove(error.field()) != null
                 ? parse(row, fields)

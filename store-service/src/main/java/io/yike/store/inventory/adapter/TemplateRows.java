@@ -19,8 +19,8 @@ final class TemplateRows {
     private static final String EXAMPLE = "(?:示例|样例|范例|範例|例如|example|exemplo|ejemplo|exemple|esempio|beispiel)";
 
     /// Matches "Example", "Example: Cola", "Cola (example)" and "Example product".
-    private static final Pattern MARKED = Pattern.compile(
-            "(?i)^" + EXAMPLE + " ?(?:[0-9]?$|[:：]|商品|数据|product|item)|[(（【\\[]" + EXAMPLE + "[)）】\\]]|^e\\.g\\. |^例 ?[:：]");
+    private static final Pattern MARKED = Pattern.compile("(?i)^" + EXAMPLE
+            + " ?(?:[0-9]?$|[:：]|商品|数据|product|item)|[(（【\\[]" + EXAMPLE + "[)）】\\]]|^e\\.g\\. |^例 ?[:：]");
 
     /// Matches `例` at the start of a row. Elsewhere it is a menu's standard portion, as in `白切鸡（例）`.
     private static final Pattern MARKED_BRIEFLY = Pattern.compile("^例 ?[0-9]?$|^[(（【\\[]例[)）】\\]]");

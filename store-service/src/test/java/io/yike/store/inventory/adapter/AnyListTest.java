@@ -321,7 +321,7 @@ class AnyListTest {
                     case Line.Valid valid ->
                         valid.setting().statement().name() + " "
                                 + price(valid.setting().statement());
-                    case Line.Invalid(var error, _) -> error.field() + " " + error.code();
+                    case Line.Invalid(var error, String _) -> error.field() + " " + error.code();
                 })
                 .toList();
     }

@@ -560,7 +560,7 @@ class ImportLinesTest {
     private static String shown(Line line) {
         return switch (line) {
             case Line.Valid good -> good.number() + " ok";
-            case Line.Invalid(var error, _) -> error.line() + " " + error.field() + " " + error.code();
+            case Line.Invalid(var error, String _) -> error.line() + " " + error.field() + " " + error.code();
         };
     }
 
