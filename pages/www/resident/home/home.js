@@ -11,7 +11,7 @@ import { couponStrip } from '../coupons/nearby.js';
 import { me, openPage, tabs } from '../shared/frame.js';
 import { errorNote, refreshOnEvents, cachedGet, refreshEvery, refresh, loadErrorOf } from '../shared/cache.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
-import { checkPendingOrder, openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
+import { openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
 import { cartBar } from '../shop/cart-bar.js';
 import {
   categories,
@@ -269,7 +269,6 @@ openPage(
     syncBasketAcrossTabs();
     import('../../shared/announcements/watch.js').catch(() => {});
     if (!me.id) return;
-    checkPendingOrder();
     importAddresses().catch(() => {});
     if (me.isAgent) refreshEvery(10_000);
     else refreshOnEvents(`resident:${me.id}`);

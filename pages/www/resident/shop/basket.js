@@ -1,7 +1,6 @@
 /// The cart and the checkout choices. Each resident's are stored until the order is placed. A guest's cart is merged
 /// into theirs at login.
 import { now } from '../../shared/api.js';
-import { queueImport } from '../../shared/lazy.js';
 import { redraw } from '../../shared/render.js';
 import { priceOfWeight } from '../../shared/weights.js';
 import { saveStored, loadStored, storageKey, takeFromGuest } from '../offline.js';
@@ -173,16 +172,6 @@ export function emptyBasket(orderId, lines) {
 
 /** The storage name that records an order that is being placed. */
 export const pendingOrderKey = () => `ordering ${me.id}${scopeId()}`;
-
-/**
- * Shows what became of an order that was being placed when the buyer left the page.
- * @returns {Promise<boolean> | false} whether it was placed
- */
-export const checkPendingOrder = () =>
-  Boolean(loadStored(pendingOrderKey())) &&
-  queueImport(() => import('./checkout/quote.js'))
-    .then(module => module.showInterruptedOrder())
-    .catch(() => false);
 
 /**
  * Finds an item's line. Another store's item has a line only if the plan supplies that line with it.
