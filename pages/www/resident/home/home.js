@@ -12,6 +12,7 @@ import { me, openPage, tabs } from '../shared/frame.js';
 import { errorNote, refreshOnEvents, cachedGet, refreshEvery, refresh, loadErrorOf } from '../shared/cache.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
 import { openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
+import { checkPendingOrder } from '../shop/pending-order.js';
 import { cartBar } from '../shop/cart-bar.js';
 import {
   categories,
@@ -269,6 +270,7 @@ openPage(
     syncBasketAcrossTabs();
     import('../../shared/announcements/watch.js').catch(() => {});
     if (!me.id) return;
+    checkPendingOrder();
     importAddresses().catch(() => {});
     if (me.isAgent) refreshEvery(10_000);
     else refreshOnEvents(`resident:${me.id}`);

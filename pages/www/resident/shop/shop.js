@@ -2,18 +2,10 @@
 import { redraw, html, icon } from '../../shared/render.js';
 import { queueImport } from '../../shared/lazy.js';
 import { commonTexts } from '../../shared/i18n.js';
-import { loadStored } from '../offline.js';
 import { goTo, routeParts, lazyPage, me, openPage } from '../shared/frame.js';
 import { cachedGet, withData } from '../shared/cache.js';
-import {
-  basket,
-  chooseFulfilment,
-  openBasket,
-  pieceCount,
-  scope,
-  syncBasketAcrossTabs,
-  pendingOrderKey,
-} from './basket.js';
+import { basket, chooseFulfilment, openBasket, pieceCount, scope, syncBasketAcrossTabs } from './basket.js';
+import { checkPendingOrder } from './pending-order.js';
 import { point } from './catalogue.js';
 import { currentAddress, importAddresses, isNewDevice, deliveryPlace, savedAddresses } from './addresses.js';
 import { checkOut, needsRecipient } from './steps.js';
@@ -108,13 +100,7 @@ function view() {
  * @param {Promise<unknown>} addresses settles when the delivery address is known
  */
 async function loadReorder(addresses) {
-  // An order that was being placed when the user left the page comes first.
-  const placed = loadStored(pendingOrderKey())
-    ? queueImport(() => import('./checkout/quote.js'))
-        .then(({ resumePlacedOrder }) => resumePlacedOrder())
-        .catch(() => false)
-    : false;
-  if (await placed) return;
+  if (await checkPendingOrder()) return;
   const { again, tour } = Object.fromEntries(new URLSearchParams(location.search));
   if (again) await (await queueImport(() => import('./reorder.js'))).orderAgain(again, addresses);
   else if (tour) (await queueImport(() => import('./tour-cart.js'))).fillForTour(tour);

@@ -5,6 +5,7 @@ import { many } from '../../../shared/texts/en.js';
 /** @type {typeof import('./zh.js').default} */
 export default {
   checkout: 'Checkout',
+  notReceived: 'We have not received your order. The items are still in your cart.',
   keepShopping: 'Start shopping',
   pickUpAt: store => `Pick up at ${store}`,
   nearestStore: 'Pick up at the nearest store',

@@ -6,6 +6,7 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   checkout: 'Finalizar compra',
+  notReceived: 'Não recebemos a sua encomenda. Os artigos continuam no carrinho.',
   keepShopping: 'Ver produtos',
   pickUpAt: store => `Levantar em ${store}`,
   nearestStore: 'Levantar na loja mais próxima',

@@ -1,7 +1,7 @@
 /// Keeps a current quote for the cart, and places the order.
 import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now } from '../../../shared/api.js';
 import { saveDraft } from '../../../shared/draft.js';
-import { redraw } from '../../../shared/render.js';
+import { redraw, showToast } from '../../../shared/render.js';
 import { nameOf } from '../../../shared/names.js';
 import { isLoadingCoupons, reloadCoupons } from '../../coupons/mine.js';
 import { saveStored, loadStored } from '../../offline.js';
@@ -26,6 +26,7 @@ import { quotedCost, unitCost, orderSku } from '../groups/prices.js';
 import { appliedCoupon, chooseCoupon, couponStoreField, totalOf } from './coupon-choice.js';
 import { hasMachines, skipsMachines } from './machines.js';
 import { isLoadingProgrammes, programmeFields, programmeSku } from '../programmes/allowances.js';
+import { texts } from './texts.js';
 
 /** @typedef {import('../basket.js').Line} Line */
 /** @typedef {import('../../../types.js').Quote} Quote */
@@ -195,7 +196,7 @@ const PENDING_ORDER_MS = 3_600_000;
  * If the buyer left while an order was being placed, goes to that order, so that it is not placed twice.
  * @returns {Promise<boolean>} whether there was such an order
  */
-export async function resumePlacedOrder() {
+async function resumePlacedOrder() {
   /** @type {{reference: string, at: number, rest?: Line[], laterSkus?: string[]} | null} release 0.5.0 stored `laterSkus` */
   const last = loadStored(pendingOrderKey());
   if (!last) return false;
@@ -204,11 +205,26 @@ export async function resumePlacedOrder() {
     items: [placed],
   } =
     now() - last.at < PENDING_ORDER_MS
-      ? await requestJson('GET', `/v1/orders?reference=${last.reference}`)
+      ? await requestJson('GET', `/v1/orders?reference=${last.reference}${me.query}`)
       : { items: [] };
   if (placed) goToOrder(placed, last.rest ?? basket.lines.filter(line => last.laterSkus?.includes(line.sku)));
-  else saveStored(pendingOrderKey(), null);
+  // A recent request may still arrive, so its record stays for the next check.
+  else if (now() - last.at >= PENDING_ORDER_MS) saveStored(pendingOrderKey(), null);
   return !!placed;
+}
+
+/**
+ * Goes to an interrupted order, or says once that it has not arrived.
+ * @returns {Promise<boolean>} whether it was placed
+ */
+export async function showInterruptedOrder() {
+  if (await resumePlacedOrder()) return true;
+  const last = loadStored(pendingOrderKey());
+  if (last && !last.isReported) {
+    saveStored(pendingOrderKey(), { ...last, isReported: true });
+    showToast(texts.notReceived);
+  }
+  return false;
 }
 
 /**

@@ -1,6 +1,7 @@
 /// Chinese texts of checkout.
 export default {
   checkout: '确认订单',
+  notReceived: '尚未收到您的订单，商品仍在购物车里。',
   keepShopping: '去逛逛',
   pickUpAt: (/** @type {string} */ store) => `自提门店：${store}`,
   nearestStore: '到最近有货的门店自提',

@@ -504,6 +504,48 @@ class ShopPageTest extends PageTest {
         assertThat(phone.locator(".promise")).containsText("约 15 分钟送达");
     }
 
+    @Test
+    void homeSaysWhetherAnInterruptedOrderWasPlaced() {
+        Page phone = open("/resident/shop/", DOOR);
+        press(phone, "加入购物车：啤酒");
+        phone.evaluate("localStorage['kept ordering 1'] = JSON.stringify({reference: 'r1', at: Date.now(), rest: []})");
+
+        phone.navigate(platform.uri() + "/resident/");
+        assertThat(phone.locator(".toast")).containsText("尚未收到您的订单");
+        assertThat(phone.locator(".cart")).isVisible();
+        screenshot(phone, "order-not-received");
+
+        // The request arrives late.
+        api.lists("/v1/orders", "{'orderId': 'o1', 'state': 'offered'}");
+        phone.evaluate("location.reload()");
+        phone.waitForURL("**/order/?id=o1");
+        assertThat(phone.evaluate("JSON.parse(localStorage['kept basket 1']).lines.length"))
+                .isEqualTo(0);
+    }
+
+    @Test
+    void asksForAnAddressInLargeType() {
+        platform.login = FakePlatform.Login.OUT;
+        shop.store("'openNow': false, 'noDeliveryReason': 'no_courier'");
+        Page phone = open("/resident/shop/?store=s1", "size=elder");
+
+        assertThat(phone.locator(".ware").first()).isVisible();
+        assertThat(phone.locator(".promise").getByText("选择收货地址")).isVisible();
+        screenshot(phone, "no-address-large-type");
+    }
+
+    @Test
+    void onlyIceCreamIsDrawnAsAnIceLolly() {
+        shop.sells(
+                product("冻牛腩", "", size("beef", "冻牛腩", "", 3900)).replace("乳品烘焙", "冻品类"),
+                product("小布丁", "", size("lolly", "小布丁", "", 200)).replace("乳品烘焙", "雪糕"));
+        Page phone = open("/resident/shop/", DOOR);
+
+        assertThat(phone.locator(".ware:has([href$='#box']) .opener")).hasText("冻牛腩");
+        assertThat(phone.locator(".ware:has([href$='#ice']) .opener")).hasText("小布丁");
+        screenshot(phone, "frozen-goods");
+    }
+
     private Page open(String path, String... settings) {
         return browsers.open(platform.uri() + path, 390, "zh-CN", settings);
     }
