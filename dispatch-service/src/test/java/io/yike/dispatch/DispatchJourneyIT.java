@@ -427,6 +427,7 @@ class DispatchJourneyIT extends Journey {
     }
 
     @Test
+    @Tag("extended")
     void twoInstancesAssignEachDeliveryOnceAndWithinCapacity() {
         try (SecondInstance second = SecondInstance.start(DispatchServiceApplication.class, environment)) {
             List<UUID> couriers = new ArrayList<>();

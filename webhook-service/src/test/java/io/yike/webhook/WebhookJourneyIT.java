@@ -285,6 +285,7 @@ class WebhookJourneyIT extends WebhookTestBase {
 
     /// A receiver that never finishes its response occupies all of its concurrent requests, each until the timeout.
     @Test
+    @Tag("extended")
     void isNotDelayedByAnotherEndpointThatRespondsSlowly() throws IOException {
         try (ServerSocket slowServer = new ServerSocket(0, 200, InetAddress.getLoopbackAddress())) {
             respondSlowly(slowServer);

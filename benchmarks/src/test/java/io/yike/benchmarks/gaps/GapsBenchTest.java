@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -28,6 +29,7 @@ class GapsBenchTest {
     }
 
     @Test
+    @Tag("extended")
     void aCopiedCityHasTheOutletsOfEachCopy(@TempDir Path folder) throws IOException {
         assertThat(run(folder, "--copies", "2"))
                 .containsPattern("\n +1 +[\\d,]+ +1 ")

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -14,6 +15,7 @@ import picocli.CommandLine;
 class RoadsBenchTest {
 
     @Test
+    @Tag("extended")
     void agreesWithGraphHopperOnAGrid(@TempDir Path folder) throws IOException {
         Path extract = ExtractWriter.grid(41.15, -8.61, 21, 150).write(folder.resolve("grid.osm.pbf"));
         StringWriter out = new StringWriter();

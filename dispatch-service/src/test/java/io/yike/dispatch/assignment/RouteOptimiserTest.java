@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares the optimiser with an exhaustive search on small instances, and runs it on large ones.
@@ -116,6 +117,7 @@ class RouteOptimiserTest {
 
     /// The batch has the size that a city plans every few seconds.
     @Test
+    @Tag("extended")
     void aThousandOrdersAreGivenToAThousandCouriers() {
         Plan plan = policy.plan(neighbourhood(new Random(45), 1_000, 1_000));
 

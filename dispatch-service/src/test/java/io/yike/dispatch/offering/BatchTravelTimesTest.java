@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BatchTravelTimesTest {
@@ -123,6 +124,7 @@ class BatchTravelTimesTest {
 
     /// A naive search, which compares each courier at each store with all others, would take hours.
     @Test
+    @Tag("extended")
     void findsWaitingPlacesForTenThousandCouriers() {
         List<Integer> stores =
                 IntStream.range(0, 300).mapToObj(_ -> times.number(place())).toList();

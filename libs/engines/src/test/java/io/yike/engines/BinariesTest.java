@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class BinariesTest {
     }
 
     @Test
+    @Tag("extended")
     void theFoldersAreNamedAfterTheRealVersions() throws Exception {
         var binaries = TemporaryServer.binaries();
         assumeTrue(binaries.postgres().toString().contains("unpacked"), "an installed PostgreSQL is in use");

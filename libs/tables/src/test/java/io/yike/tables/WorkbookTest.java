@@ -21,6 +21,7 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -178,6 +179,7 @@ class WorkbookTest {
 
     /// Each file is small but would expand beyond a limit.
     @Test
+    @Tag("extended")
     void refusesFilesThatWouldExhaustMemory() throws IOException {
         String heading = "<row><c t=\"inlineStr\"><is><t>条码</t></is></c></row>";
         String names = IntStream.range(0, 2_000).mapToObj(i -> "<a" + i + "/>").collect(Collectors.joining());

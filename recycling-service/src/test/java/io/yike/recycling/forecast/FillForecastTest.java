@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FillForecastTest {
@@ -61,6 +62,7 @@ class FillForecastTest {
 
     /// The reported error matches the noise of 1 % an hour, and the range usually contains the true time.
     @Test
+    @Tag("extended")
     void reportsAnErrorThatMatchesTheNoise() {
         int inside = 0;
         for (int seed = 1; seed <= 200; seed++) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -179,6 +180,7 @@ class BookableTimesTest {
 
     /// A time can be booked exactly if it is shown as free.
     @Test
+    @Tag("extended")
     void showsExactlyWhatCanBeBooked() {
         Random random = new Random(20261125);
         for (int round = 0; round < 300; round++) {

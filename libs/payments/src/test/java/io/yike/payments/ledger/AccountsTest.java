@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -168,6 +169,7 @@ class AccountsTest {
 
     /// Many journals share a time, and one account and code are of a kind that no release has.
     @Test
+    @Tag("extended")
     void readsAYearsJournalWithTheSumsOfTheLedger() {
         var year = new DayRange(LocalDate.of(2025, 1, 1), LocalDate.of(2025, 12, 31));
         int orders = 365 * 100;

@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.UncategorizedSQLException;
@@ -181,6 +182,7 @@ class LedgerTest {
     }
 
     @Test
+    @Tag("extended")
     void theStatementsOfAllPartiesOfADaySumToZero() {
         LocalDate tuesday = MONDAY.plusDays(1);
         var random = new Random(42);

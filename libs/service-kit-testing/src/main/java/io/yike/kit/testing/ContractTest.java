@@ -175,9 +175,10 @@ public abstract class ContractTest {
     @TestFactory
     List<DynamicTest> refusesExpiredForeignAndMalformedTokens() {
         Tokens tokens = Tokens.get();
+        List<String> invalid =
+                List.of(tokens.expired(Tokens.operator()), tokens.forAnotherAudience(Tokens.operator()), "not-a-token");
         return each(Contract.Operation::isSecured, operation -> {
-            for (String token : List.of(
-                    tokens.expired(Tokens.operator()), tokens.forAnotherAudience(Tokens.operator()), "not-a-token")) {
+            for (String token : invalid) {
                 ApiClient bad = api.withHeader("Authorization", "Bearer " + token);
 
                 assertThat(call(bad, operation, exampleOf(operation)).status()).isEqualTo(401);

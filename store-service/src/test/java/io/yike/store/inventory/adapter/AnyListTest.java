@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class AnyListTest {
     private Set<String> knownSkus = Set.of();
 
     @Test
+    @Tag("extended")
     void findsNamesBarcodesAndPricesInShuffledColumnsWithoutMeaningfulHeadings() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
