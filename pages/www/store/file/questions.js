@@ -16,6 +16,18 @@ const PARTS = ['sheet', 'branch', 'priceColumn'];
 const headingsOf = ({ reading }) => reading?.columns.map(column => column.heading).join('\n') ?? '';
 
 /**
+ * Returns an import's answers. A price column that was assigned by hand counts as one.
+ * @param {ItemImport} earlier
+ * @returns {Question[]}
+ */
+function answersOf({ questions = [], reading, accepted, rejected }) {
+  const index = reading?.columns.findIndex(({ field }) => field === 'price') ?? -1;
+  return index < 0 || accepted < rejected
+    ? questions
+    : [{ parameter: 'priceColumn', options: [], answer: String(index + 1) }, ...questions];
+}
+
+/**
  * Returns the answers of the last import with the same headings that the draft does not have yet.
  * @param {ItemImport} dryRun
  * @param {ItemImport[]} earlier newest first
@@ -27,7 +39,9 @@ export function earlierAnswers(dryRun, earlier, given) {
   const isOffered = ({ parameter, answer }) =>
     dryRun.questions?.some(each => each.parameter === parameter && each.options.some(({ value }) => value === answer));
   const same = earlier.find(each => headingsOf(dryRun).trim() && headingsOf(each) === headingsOf(dryRun));
-  const known = same?.questions ?? earlier[0]?.questions?.filter(({ parameter }) => parameter === 'sheet') ?? [];
+  const known = same
+    ? answersOf(same)
+    : (earlier[0]?.questions?.filter(({ parameter }) => parameter === 'sheet') ?? []);
   return Object.fromEntries(
     known
       .filter(question => question.answer && !(question.parameter in given))

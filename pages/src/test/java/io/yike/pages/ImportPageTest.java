@@ -163,6 +163,27 @@ class ImportPageTest extends PageTest {
     }
 
     @Test
+    void aPriceColumnThatWasAssignedByHandIsNotAskedForAgain() {
+        Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
+        String read = reading("\"sku\", \"price\"", """
+                {"heading": "SKU", "example": "b1", "field": "sku"},
+                {"heading": "Ours", "example": "1.20", "field": "price"}""", "{\"sku\": \"b1\"}");
+        String result = """
+                {"id": "1", "accepted": 1, "rejected": 0, "errors": [], "reading": %s, "questions": [%s]}""";
+        String question = """
+                {"parameter": "priceColumn", %s "options": [{"value": "2", "label": "Ours", "examples": []}]}""";
+        earlierImports = result.formatted(read, "");
+        respondToItemImports(query -> result.formatted(
+                read, question.formatted(query.contains("priceColumn=2") ? "\"answer\": \"2\"," : "")));
+
+        choose(page.locator("main"));
+        press(page, "Import 1 item");
+
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        assertThat(uploads.getLast()).contains("/imports?", "priceColumn=2");
+    }
+
+    @Test
     void aShopIsAskedOnlyAboutDoubtfulCategories() {
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
         respondToItemImports(_ -> """
