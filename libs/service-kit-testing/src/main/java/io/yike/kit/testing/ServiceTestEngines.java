@@ -15,6 +15,9 @@ final class ServiceTestEngines implements ApplicationContextInitializer<Configur
 
     static final String SOURCE = "service-test";
 
+    /// For calls to other services. A busy machine can pause a test's JVM for longer than the real timeouts.
+    private static final String CALL_TIMEOUT = "20s";
+
     static {
         // Most conditions hold within milliseconds. The timeout is generous because modules are tested in parallel.
         Awaitility.setDefaultPollInterval((polls, _) -> Duration.ofMillis(Math.min(100, 10L * polls * polls)));
@@ -28,7 +31,10 @@ final class ServiceTestEngines implements ApplicationContextInitializer<Configur
                 .addFirst(new MapPropertySource(SOURCE, fresh(context.getEnvironment())));
         // This source comes last, so that a test can override it. If a busy machine delays the broker's confirmation,
         // the outbox publishes again and a test sees events twice. A second instance does not copy this source.
-        Map<String, Object> defaults = Map.of("yike.events.confirm-within", "40s", "YIKE_SINGLE_INSTANCE", "true");
+        Map<String, Object> defaults = Map.of(
+                "yike.events.confirm-within", "40s",
+                "yike.services.read-within", CALL_TIMEOUT,
+                "YIKE_SINGLE_INSTANCE", "true");
         context.getEnvironment().getPropertySources().addLast(new MapPropertySource(SOURCE + "-defaults", defaults));
         FirstInstance.register(context);
     }
@@ -54,6 +60,7 @@ final class ServiceTestEngines implements ApplicationContextInitializer<Configur
         values.put("YIKE_JWK_SET_URI", tokens.issuer() + "/oauth2/jwks");
         values.put("YIKE_TOKEN_URI", tokens.issuer() + "/oauth2/token");
         values.put("YIKE_CLIENT_SECRET", "secret-of-the-tests");
+        values.put("resilience4j.timelimiter.configs.default.timeout-duration", CALL_TIMEOUT);
         // Poll soon after a change, because tests insert rows directly without waking the loops.
         values.put("yike.events.poll", "200ms");
         values.put("yike.deadlines.poll", "200ms");
