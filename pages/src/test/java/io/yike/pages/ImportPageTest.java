@@ -170,11 +170,11 @@ class ImportPageTest extends PageTest {
                 {"heading": "Ours", "example": "1.20", "field": "price"}""", "{\"sku\": \"b1\"}");
         String result = """
                 {"id": "1", "accepted": 1, "rejected": 0, "errors": [], "reading": %s, "questions": [%s]}""";
-        String question = """
-                {"parameter": "priceColumn", %s "options": [{"value": "2", "label": "Ours", "examples": []}]}""";
+        UnaryOperator<String> question = answer -> """
+                {"parameter": "priceColumn", %s "options": [{"value": "2", "label": "Ours", "examples": []}]}""".formatted(answer);
         earlierImports = result.formatted(read, "");
-        respondToItemImports(query -> result.formatted(
-                read, question.formatted(query.contains("priceColumn=2") ? "\"answer\": \"2\"," : "")));
+        respondToItemImports(query ->
+                result.formatted(read, question.apply(query.contains("priceColumn=2") ? "\"answer\": \"2\"," : "")));
 
         choose(page.locator("main"));
         press(page, "Import 1 item");
