@@ -151,7 +151,7 @@ class StoreGoodsPageTest extends PageTest {
         checkAppearance(page, "missing");
 
         page.locator("tr", new Page.LocatorOptions().setHasText("猪五花"))
-                .locator("button.go")
+                .locator("button.named")
                 .click();
         assertThat(page.getByLabel("店里有多少（千克）")).hasValue("12.5");
         page.locator("[name=price]").fill("15.90");
@@ -161,6 +161,21 @@ class StoreGoodsPageTest extends PageTest {
 
         assertThat(next()).containsEntry("price", money(3180)).containsEntry("barcodes", List.of("036000291452"));
         assertThat(next()).containsEntry("quantity", 12_500);
+    }
+
+    @Test
+    void aWeighedItemIsCountedInKilograms() throws InterruptedException {
+        pork.putAll(Map.of("missingSince", "2026-11-23T06:05:00Z", "available", 0));
+        capture("POST " + STORE + "/items/10001/counts", () -> pork);
+        Page page = store("#/stock");
+
+        page.locator("tr", new Page.LocatorOptions().setHasText("猪五花"))
+                .locator("button.go")
+                .click();
+        page.getByLabel("店里有多少（千克）").fill("8.25");
+        press(page, "保存");
+
+        assertThat(next()).containsEntry("quantity", 8_250);
     }
 
     @Test

@@ -333,6 +333,8 @@ class StorePageTest extends PageTest {
         page.getByText("乌龙茶").click();
         press(page, "删除照片");
         press(page, "保存");
+        // The message of the first save may still be visible.
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertThat(page.getByText("已保存")).isVisible();
         assertThat(platform.idempotentRequests).anyMatch(call -> call.matches("DELETE /v1/stores/.*/photo"));
     }
