@@ -98,7 +98,10 @@ const page = () =>
           <a href="/join/">${texts.join}</a><a href="/circle/">${texts.circles}</a><a href="/docs">${commonTexts.api}</a
           ><a href="/status/">${texts.health}</a>
         </p>
-        <div>${helpLink({ isInBar: false })}${legalLinks()}${operatorLine()}</div>
+        <div>
+          <p>${helpLink({ isInBar: false })}</p>
+          ${legalLinks()}${operatorLine()}
+        </div>
         ${person?.roles.some(role => role !== 'resident') ? account(card => card.accountCard()) : nothing}
       </section>
       ${circleIllustration()}

@@ -223,7 +223,7 @@ export default {
   moreSettings: 'More: lock, calendar, unlisting',
   secondName: 'Name in a second language (optional)',
   details: 'Description and rules, one per line',
-  secondDetails: 'The same in a second language (optional)',
+  secondDetails: 'Description in a second language (optional)',
   features: {
     step_free: 'Step-free access',
     hob: 'Hob',

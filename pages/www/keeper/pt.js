@@ -229,7 +229,7 @@ export default {
   moreSettings: 'Mais: fechadura, calendário, retirar',
   secondName: 'Nome noutro idioma (opcional)',
   details: 'Descrição e regras, uma por linha',
-  secondDetails: 'O mesmo noutro idioma (opcional)',
+  secondDetails: 'Descrição noutro idioma (opcional)',
   features: {
     step_free: 'Sem degraus',
     hob: 'Fogão',
