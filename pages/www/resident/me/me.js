@@ -5,6 +5,7 @@ import { redraw, html, icon, nothing, modal, showToast } from '../../shared/rend
 import { lazyView } from '../../shared/lazy.js';
 import { formatMoney, commonTexts } from '../../shared/i18n.js';
 import { formatPhone } from '../../shared/phone.js';
+import { topDown } from '../../shared/top-down.js';
 import { availableCoupons, myCoupons } from '../coupons/mine.js';
 import { tryAction, actionState, submitHandler, actionError } from '../shared/action.js';
 import { textField } from '../shared/form.js';
@@ -159,6 +160,18 @@ function entries() {
   </ul>`;
 }
 
+const contactCards = () => contacts(({ contactsPart }) => contactsPart());
+
+const collectCard = () =>
+  canBorrow(['lockers'])
+    ? html`<section class="card" aria-labelledby="collect">
+        <h2 id="collect">${texts.collect}<small>${texts.collectWhy}</small></h2>
+        <button @click=${shareLink}>${icon('people')}${texts.shareLink}</button>
+      </section>`
+    : nothing;
+
+const sections = topDown();
+
 /** @returns {import('../shared/frame.js').View} */
 const accountView = () => ({
   title: texts.me,
@@ -180,20 +193,7 @@ const accountView = () => ({
         html`<p>${legalLinks()}</p>
           ${operatorLine()}`,
     )}`,
-  content: html`${accountCard()}${entries()}
-  ${
-    me.isAgent
-      ? nothing
-      : html`${contacts(({ contactsPart }) => contactsPart())}${mandatesPart()}
-        ${
-          canBorrow(['lockers'])
-            ? html`<section class="card" aria-labelledby="collect">
-                <h2 id="collect">${texts.collect}<small>${texts.collectWhy}</small></h2>
-                <button @click=${shareLink}>${icon('people')}${texts.shareLink}</button>
-              </section>`
-            : nothing
-        }`
-  }
+  content: html`${sections(accountCard, entries, ...(me.isAgent ? [] : [contactCards, mandatesPart, collectCard]))}
   ${
     isConfirmingLogout
       ? modal(

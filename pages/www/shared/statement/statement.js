@@ -176,6 +176,11 @@ export function statementView({
   function content(range) {
     const source = accountOf(path);
     const list = statementOf(path, range);
+    // The first figure names the last payout, so it needs the transfers too.
+    const sources = [source, list.source, transfers().source];
+    if (sources.some(each => !each.value) && !sources.some(each => each.error))
+      return html`${loadingNote(...sources)}
+        <div class="awaited" aria-busy="true"></div>`;
     const account = source.value;
     /** @type {Statement | null} */
     const statement = list.source.value;
