@@ -99,7 +99,9 @@ public final class VisitorPriority {
                 .get("/v1/couriers/" + courierId, CourierJson.class)
                 .get();
         var position = courier.getPosition();
-        if (!courier.getOnShift() || courier.getOpenDeliveries() > 0 || position == null) {
+        // The count includes an offer of another order, which the tour is about to decline.
+        boolean isBusy = courier.getOpenDeliveries() > 0 && !visitorsOrders.contains(offer.getOrderId());
+        if (!courier.getOnShift() || isBusy || position == null) {
             return false;
         }
         var store = new Coordinate(offer.getPickup().getLat(), offer.getPickup().getLng());

@@ -223,6 +223,13 @@ async function poll() {
   setTimeout(poll, POLL_MS);
 }
 
+/** On a phone, the guide lies over the page, and its height depends on the step and the language. */
+function leaveRoomForGuide() {
+  new ResizeObserver(([{ target }]) =>
+    document.body.style.setProperty('--guide-height', `${target.clientHeight}px`),
+  ).observe(document.querySelector('.guide'));
+}
+
 setTitle(words.title);
 showPage(page);
 if (await moveToTourHost()) {
@@ -231,5 +238,6 @@ if (await moveToTourHost()) {
   document.addEventListener('visibilitychange', () => document.hidden && leave());
   logInFrames(tour.people.filter(person => !person.panel).map(person => person.id));
   await request('POST', 'open');
+  leaveRoomForGuide();
   poll();
 }
