@@ -127,6 +127,7 @@ class PaymentJourneyIT extends Journey {
     @Test
     void releasesAnAuthorisationThatRacesWithACancellation() {
         UUID orderId = place(paidWith("tok_authorise-slow-1"));
+        awaitProviderRequest(orderId, "authorise");
 
         ApiResponse cancelled =
                 asPlatform().post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "changed_mind"));
@@ -135,6 +136,21 @@ class PaymentJourneyIT extends Journey {
         assertThat(cancelled.json().at("/from").asString()).isEqualTo("placed");
         assertThat(SimulatedProvider.of(orderId).effects()).containsExactly("authorise 2900", "void");
         assertThat(published.all("order.authorised.v1", orderId)).isEmpty();
+    }
+
+    @Test
+    void holdsNothingWhenTheBuyerCancelsBeforeTheProviderIsReached() {
+        UUID orderId = place(paidWith("tok_authorise-unheard-999"));
+
+        asPlatform().post("/v1/orders/" + orderId + "/cancel", Map.of("reason", "changed_mind"));
+        awaitProviderRequest(orderId, "find");
+        assertThat(order(orderId).at("/payment/status").asString()).isEqualTo("pending");
+
+        clock.advance(Duration.ofMinutes(10));
+        awaitField(orderId, "/payment/status", "released");
+
+        assertThat(SimulatedProvider.of(orderId).effects()).isEmpty();
+        assertThat(timeline(orderId)).containsExactly("order.placed", "order.cancelled");
     }
 
     @Test
