@@ -214,13 +214,13 @@ final class CourierShift implements Runnable {
     }
 
     /// Accepts or declines the offer, or ignores a short one until it expires. The first offer of a shift is never
-    /// ignored.
+    /// ignored. Once a visitor has taken over, no offer is accepted, and one of their own orders is left to them.
     private void answerOffer(CourierOfferJson offer) {
         if (priority.isForVisitor(offer)) {
             logRefusal("decline an offer", decline(offer));
             return;
         }
-        boolean ignores = random.chance(rider.ignores()) && hasSeenAnOffer;
+        boolean ignores = random.chance(rider.ignores()) && hasSeenAnOffer && !isTakenOver;
         boolean declines = random.chance(rider.declines());
         hasSeenAnOffer = true;
         if (ignores) {
@@ -234,6 +234,12 @@ final class CourierShift implements Runnable {
             return;
         }
         if (!town.waits().wait(rider.reactionTime())) {
+            return;
+        }
+        if (isTakenOver) {
+            if (!priority.visitorsOrders().contains(offer.getOrderId())) {
+                logRefusal("decline an offer", decline(offer));
+            }
             return;
         }
         var accept = "/v1/courier-offers/" + offer.getOfferId() + "/accept";
