@@ -104,10 +104,12 @@ class OrderViews {
     OrderJson view(PlacingResult.Placed placed, LockerDrop.@Nullable Choice locker) {
         Order order = placed.order();
         var view = view(order);
-        auditRead(List.of(order), Map.of(order.id(), placed.contacts()));
+        Caller caller = currentCaller.get();
+        auditRead(List.of(order), Map.of(order.id(), placed.contacts()), caller);
         addBuyerFields(
                 view,
                 order,
+                caller,
                 placed.contacts(),
                 placed.payment(),
                 RefundTotals.NONE,
@@ -124,6 +126,7 @@ class OrderViews {
     ///
     /// @param withContacts false omits all that identifies the buyer or the door, so that no read is audit-logged
     List<OrderJson> views(List<Order> orders, Function<Order, Visibility> visibilityOf, boolean withContacts) {
+        Caller caller = currentCaller.get();
         List<Order> fullyVisible = orders.stream()
                 .filter(order -> visibilityOf.apply(order) == Visibility.EVERYTHING)
                 .toList();
@@ -143,7 +146,7 @@ class OrderViews {
         Map<UUID, TakeBack> takeBacksById =
                 fullyVisible.stream().anyMatch(Order::hasTakeBack) ? takeBacks.of(ids) : Map.of();
         if (withContacts) {
-            auditRead(fullyVisible, contactsById);
+            auditRead(fullyVisible, contactsById, caller);
         }
         return orders.stream()
                 .map(order -> {
@@ -153,6 +156,7 @@ class OrderViews {
                             addBuyerFields(
                                     view,
                                     order,
+                                    caller,
                                     Objects.requireNonNull(contactsById.get(order.id())),
                                     paymentsByOrderId.get(order.id()),
                                     refundTotals.getOrDefault(order.id(), RefundTotals.NONE),
@@ -263,6 +267,7 @@ class OrderViews {
     private void addBuyerFields(
             OrderJson view,
             Order order,
+            Caller caller,
             Contacts contacts,
             @Nullable Payment payment,
             RefundTotals refunds,
@@ -275,10 +280,10 @@ class OrderViews {
                 .quoteId(order.quoteId())
                 .canChangeToPickup(order.pickupChangeRefusal() == null ? Boolean.TRUE : null)
                 .discount(Wire.moneyOrNull(order.discount()))
-                .trackingUrl(trackingLinks.urlFor(order, currentCaller.get()))
+                .trackingUrl(trackingLinks.urlFor(order, caller))
                 .sandbox(testRun(order.agreement().testRun()));
         // A store sees a subsidy but never its programme, even for an order that it took at its counter.
-        if (!currentCaller.get().has(Role.STORE)) {
+        if (!caller.has(Role.STORE)) {
             view.platformId(order.platformId()).programmeId(order.agreement().programmeId());
         }
         NamedStore namedStore = order.agreement().namedStore();
@@ -286,9 +291,10 @@ class OrderViews {
             view.exceptStoreIds(namedStore.except());
         }
         if (recipient != null) {
-            String phone = isCallerTheCounter(order) && order.state().status().isFinal()
-                    ? masked(recipient.phone())
-                    : recipient.phone();
+            String phone =
+                    isCallerTheCounter(order, caller) && order.state().status().isFinal()
+                            ? masked(recipient.phone())
+                            : recipient.phone();
             view.recipient(new ShownRecipientJson(recipient.name(), phone).note(recipient.note()));
         }
         if (payer != null) {
@@ -309,8 +315,7 @@ class OrderViews {
     }
 
     /// Audit-logs the read of contact details by any caller other than the buyer.
-    private void auditRead(List<Order> fullyVisible, Map<UUID, Contacts> contactsById) {
-        Caller caller = currentCaller.get();
+    private void auditRead(List<Order> fullyVisible, Map<UUID, Contacts> contactsById, Caller caller) {
         List<UUID> toAudit = fullyVisible.stream()
                 .filter(order -> !OrderAccess.isBuyer(order, caller))
                 .map(Order::id)
@@ -323,8 +328,7 @@ class OrderViews {
 
     /// Whether the caller is the store that took the order at its counter. It needs the phone number only until the
     /// order ends.
-    private boolean isCallerTheCounter(Order order) {
-        Caller caller = currentCaller.get();
+    private static boolean isCallerTheCounter(Order order, Caller caller) {
         UUID residentId = order.buyer().residentId();
         return order.buyer().role() == Buyer.Role.STORE
                 && !caller.has(Role.OPERATOR)
