@@ -14,8 +14,8 @@ export default {
   asTable: '表格',
   asMap: '地图',
   estimated: '没有路网数据，按直线距离估算。',
-  streetsOf: (/** @type {string} */ day) => `路网${day}。`,
-  peopleOf: (/** @type {string} */ day) => `人口${day}。`,
+  streetsOf: (/** @type {string} */ day) => `路网数据截至 ${day}。`,
+  peopleOf: (/** @type {string} */ day) => `人口数据截至 ${day}。`,
   peopleUnknown: '还没有人口数据',
   sayWhere: '导入人口数据',
 
@@ -103,7 +103,7 @@ export default {
   since: (/** @type {number} */ change, /** @type {string} */ day) =>
     `比${day}${change > 0 ? '多' : '少'} ${Math.abs(change)} 个百分点`,
   noDistricts: '人口文件里有“街道”一列，就能按街道看。',
-  registerOf: (/** @type {string} */ day) => `登记表${day}。`,
+  registerOf: (/** @type {string} */ day) => `登记表更新于 ${day}。`,
 
   results: '分析结果',
   estimate: '估算',

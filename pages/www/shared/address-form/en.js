@@ -23,7 +23,7 @@ export default {
   locating: 'Locating…',
   noLocation: 'Your location is unavailable. Allow it in the browser, or search for the place.',
   map: 'Map with the pin',
-  drag: 'Drag the map to your entrance',
+  drag: 'Drag the map to the entrance',
   tap: 'Search for the place, or tap the map.',
   movePin: 'The pin is not set yet. Drag the map to the entrance.',
   tapEntrance: 'The pin is not set yet. Tap the entrance on the map.',
