@@ -151,7 +151,7 @@ class BenchmarksTest {
 
     /// `routes` and `sites` read instances from files, so their own tests start them on small ones.
     @Test
-    void theReleaseRunStartsEveryBenchmark() throws IOException {
+    void theDrillOfBenchmarksStartsEveryOne() throws IOException {
         String steps = Files.readString(Path.of("../.ci/steps"));
 
         assertThat(Benchmarks.commandLine().getSubcommands().keySet())

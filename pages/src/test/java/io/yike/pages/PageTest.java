@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The base of the browser tests. Each test gets its own fake platform, and fails if an API request or
 /// response violates its contract, or if a screen has a layout fault.
 @Tag("extended")
-@Tag("release")
+@Tag("apps")
 abstract class PageTest {
 
     static final Duration A_MINUTE = Duration.ofSeconds(60);
