@@ -1,3 +1,62 @@
+-- A point can now have several bins of a family, and several open jobs. The previous release's ON CONFLICT needs unique
+-- indexes that forbid both. So the two tables get new names, and the old names become their parents, which have those
+-- indexes and no rows of their own. Reading or updating a parent reaches its child, and triggers pass inserts on.
+-- squawk-ignore renaming-table
+ALTER TABLE bin RENAME TO recycling_bin;
+-- squawk-ignore renaming-table
+ALTER TABLE collection_job RENAME TO recycling_job;
+
+CREATE TABLE bin (LIKE recycling_bin, UNIQUE (point_id, material));
+ALTER TABLE recycling_bin INHERIT bin;
+
+CREATE TABLE collection_job (LIKE recycling_job);
+CREATE UNIQUE INDEX previous_job_per_point ON collection_job (point_id) WHERE state = 'open';
+CREATE UNIQUE INDEX previous_job_per_pickup ON collection_job (pickup_id) WHERE state = 'open';
+ALTER TABLE recycling_job INHERIT collection_job;
+
+-- The previous release holds the point's lock, or has just created the point.
+CREATE FUNCTION put_previous_bin() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE recycling_bin SET volume_litres = NEW.volume_litres, removed_at = NULL
+    WHERE bin_id = (
+        SELECT bin_id FROM recycling_bin WHERE point_id = NEW.point_id AND material = NEW.material
+        ORDER BY removed_at IS NOT NULL, bin_id LIMIT 1);
+    IF NOT FOUND THEN
+        INSERT INTO recycling_bin SELECT NEW.*;
+    END IF;
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER passes_bins_on BEFORE INSERT ON bin FOR EACH ROW EXECUTE FUNCTION put_previous_bin();
+
+-- The previous release holds the lock for creating jobs. It reads the job's id with RETURNING, so the row enters the
+-- parent, and leaves it at the end of the statement.
+CREATE FUNCTION put_previous_job() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+    known uuid;
+BEGIN
+    IF TG_WHEN = 'AFTER' THEN
+        DELETE FROM ONLY collection_job WHERE job_id = NEW.job_id;
+        RETURN NULL;
+    END IF;
+    WITH raised AS (
+        UPDATE recycling_job SET urgency = greatest(urgency, NEW.urgency)
+        WHERE state = 'open' AND (point_id = NEW.point_id OR pickup_id = NEW.pickup_id)
+        RETURNING job_id, raised_at)
+    SELECT job_id INTO known FROM raised ORDER BY raised_at, job_id LIMIT 1;
+    IF known IS NULL THEN
+        INSERT INTO recycling_job SELECT NEW.*;
+    ELSE
+        NEW.job_id := known;
+    END IF;
+    RETURN NEW;
+END
+$$;
+
+CREATE TRIGGER passes_jobs_on BEFORE INSERT ON collection_job FOR EACH ROW EXECUTE FUNCTION put_previous_job();
+CREATE TRIGGER keeps_no_job AFTER INSERT ON collection_job FOR EACH ROW EXECUTE FUNCTION put_previous_job();
+
 -- A schedule is 'times:3' a week, once in 'weeks:2', or on 'days:9', where Monday is the lowest bit.
 CREATE TABLE material (
     code            text COLLATE "C" PRIMARY KEY CHECK (code ~ '^[a-z][a-z0-9_]{0,39}$'),
@@ -18,7 +77,7 @@ FROM (VALUES ('paper', 60), ('plastic', 60), ('metal', 60), ('glass', 300), ('te
              ('organic', 300), ('residual', 120), ('other', 120)) AS standard (family, density);
 
 -- `material` is the family. `schedule` overrides the material's.
-ALTER TABLE bin
+ALTER TABLE recycling_bin
     ADD COLUMN material_code text COLLATE "C",
     ADD COLUMN schedule text,
     ADD COLUMN emptied_at timestamptz,
@@ -27,7 +86,7 @@ ALTER TABLE bin
     DROP CONSTRAINT bin_material_check;
 
 -- The table has one row for each bin in the streets, and does not grow with time.
-UPDATE bin SET material_code = material;
+UPDATE recycling_bin SET material_code = material;
 
 -- The previous release names only the family.
 CREATE FUNCTION default_material_code() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -37,10 +96,10 @@ BEGIN
 END
 $$;
 
-CREATE TRIGGER bin_has_a_material_code BEFORE INSERT ON bin
+CREATE TRIGGER bin_has_a_material_code BEFORE INSERT ON recycling_bin
     FOR EACH ROW WHEN (NEW.material_code IS NULL) EXECUTE FUNCTION default_material_code();
 
-ALTER TABLE bin
+ALTER TABLE recycling_bin
     ADD CONSTRAINT bin_material_code_check CHECK (material_code IS NOT NULL) NOT VALID,
     ADD CONSTRAINT bin_schedule_check CHECK (schedule ~ '^(times|weeks|days):[1-9][0-9]*$') NOT VALID,
     ADD CONSTRAINT bin_of_material FOREIGN KEY (material_code, material) REFERENCES material (code, family)
@@ -67,7 +126,7 @@ ALTER TABLE crew
 
 -- The days of each active bin that has a schedule.
 CREATE TABLE bin_calendar (
-    bin_id        uuid PRIMARY KEY REFERENCES bin,
+    bin_id        uuid PRIMARY KEY REFERENCES recycling_bin,
     weekdays      smallint NOT NULL CHECK (weekdays BETWEEN 1 AND 127),
     every_weeks   smallint NOT NULL,
     week          smallint NOT NULL CHECK (week >= 0 AND week < every_weeks),
@@ -83,25 +142,42 @@ CREATE TABLE bin_calendar (
     holidays_hash integer NOT NULL
 );
 
--- `cause` is the most urgent of `causes`, or the last one while a crew drives to a bin that has none left. The previous
--- release writes no `causes`.
+-- `main_cause` is the most urgent of `causes`, or the last one while a crew drives to a bin that has none left. The
+-- previous release writes neither, and `cause` keeps to the values that it can read.
 ALTER TABLE collection_job_bin
     ADD COLUMN causes text[],
+    ADD COLUMN main_cause text,
     DROP CONSTRAINT collection_job_bin_cause_check,
     ADD CONSTRAINT collection_job_bin_cause_check CHECK (
-        causes || cause <@ ARRAY['full', 'requested', 'soon_full', 'sensor_silent', 'scheduled']) NOT VALID;
+        cause IN ('full', 'soon_full', 'sensor_silent')
+        AND array_remove(causes || main_cause, NULL) <@ ARRAY['full', 'requested', 'soon_full', 'sensor_silent', 'scheduled'])
+        NOT VALID;
 
 UPDATE collection_job_bin b SET cause = 'sensor_silent'
-FROM collection_job j JOIN bin USING (point_id) JOIN silent_alarm a USING (bin_id)
+FROM recycling_job j JOIN recycling_bin USING (point_id) JOIN silent_alarm a USING (bin_id)
 WHERE j.state = 'open' AND a.cleared_at IS NULL AND b.job_id = j.job_id AND b.bin_id = a.bin_id AND b.cause = 'soon_full';
+
+-- The previous release takes a point to have one open job, so it may name another than the one that has the bin.
+CREATE FUNCTION keep_bin_in_its_job() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    NEW.job_id := coalesce(
+        (SELECT job_id FROM collection_job_bin JOIN recycling_job USING (job_id)
+         WHERE bin_id = NEW.bin_id AND state = 'open'),
+        NEW.job_id);
+    RETURN NEW;
+END
+$$;
+
+CREATE TRIGGER bin_stays_in_its_job BEFORE INSERT ON collection_job_bin
+    FOR EACH ROW WHEN (NEW.causes IS NULL) EXECUTE FUNCTION keep_bin_in_its_job();
 
 -- The lock is the one under which jobs are created.
 CREATE FUNCTION refuse_second_open_job() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     PERFORM pg_advisory_xact_lock(hashtext('yike.recycling.jobs'));
     IF EXISTS (
-        SELECT FROM collection_job j
-            JOIN collection_job other ON other.point_id = j.point_id AND other.job_id <> j.job_id AND other.state = 'open'
+        SELECT FROM recycling_job j
+            JOIN recycling_job other ON other.point_id = j.point_id AND other.job_id <> j.job_id AND other.state = 'open'
             JOIN collection_job_bin mine ON mine.job_id = j.job_id
             JOIN collection_job_bin theirs ON theirs.job_id = other.job_id AND theirs.bin_id = mine.bin_id
         WHERE j.job_id = NEW.job_id AND j.state = 'open')
@@ -115,21 +191,21 @@ $$;
 CREATE TRIGGER bin_joins_one_open_job AFTER INSERT OR UPDATE OF job_id ON collection_job_bin
     FOR EACH ROW EXECUTE FUNCTION refuse_second_open_job();
 
-CREATE TRIGGER reopened_job_shares_no_bin AFTER UPDATE OF state ON collection_job
+CREATE TRIGGER reopened_job_shares_no_bin AFTER UPDATE OF state ON recycling_job
     FOR EACH ROW WHEN (NEW.state = 'open' AND OLD.state <> 'open') EXECUTE FUNCTION refuse_second_open_job();
 
 -- Keeps the times of a bin's last complete emptying and last refusal, also when a report is corrected.
 CREATE FUNCTION note_bin_visits() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-    UPDATE bin SET (emptied_at, refused_at) = (
+    UPDATE recycling_bin bin SET (emptied_at, refused_at) = (
         SELECT max(j.ended_at) FILTER (WHERE j.state = 'collected'), max(j.ended_at) FILTER (WHERE j.state = 'refused')
-        FROM collection_job_bin b JOIN collection_job j USING (job_id) WHERE b.bin_id = bin.bin_id)
+        FROM collection_job_bin b JOIN recycling_job j USING (job_id) WHERE b.bin_id = bin.bin_id)
     WHERE bin_id IN (SELECT bin_id FROM collection_job_bin WHERE job_id = NEW.job_id);
     RETURN NULL;
 END
 $$;
 
-CREATE TRIGGER bins_note_their_visits AFTER UPDATE OF state ON collection_job
+CREATE TRIGGER bins_note_their_visits AFTER UPDATE OF state ON recycling_job
     FOR EACH ROW WHEN (
         NEW.point_id IS NOT NULL AND NEW.state <> OLD.state
         AND (NEW.state IN ('collected', 'refused') OR OLD.state IN ('collected', 'refused')))
@@ -138,7 +214,7 @@ CREATE TRIGGER bins_note_their_visits AFTER UPDATE OF state ON collection_job
 -- Alarms of the kind 'stuck'. They have their own table, because the previous release cannot read that kind.
 CREATE TABLE stuck_alarm (
     alarm_id   uuid PRIMARY KEY,
-    bin_id     uuid NOT NULL REFERENCES bin,
+    bin_id     uuid NOT NULL REFERENCES recycling_bin,
     -- The emptying that the sensor missed.
     emptied_at timestamptz NOT NULL,
     raised_at  timestamptz NOT NULL,

@@ -26,7 +26,7 @@ class AttentionQueries {
     @Bean
     AttentionQuery unplannedJobs() {
         return new AttentionQuery("job_unplanned", """
-                SELECT raised_at AS since FROM collection_job
+                SELECT raised_at AS since FROM recycling_job
                 WHERE state = 'open' AND unplanned <> 'awaits_unloading' AND raised_at < :now - interval '1 hour'
                 """);
     }

@@ -61,7 +61,7 @@ class CollectingIT extends RecyclingTestBase {
             lockPlanning();
             jdbc.sql("UPDATE stop SET state = 'dropped' WHERE state IN ('planned', 'arrived')")
                     .update();
-            jdbc.sql("UPDATE collection_job SET not_before = :never WHERE state = 'open'")
+            jdbc.sql("UPDATE recycling_job SET not_before = :never WHERE state = 'open'")
                     .param("never", Row.utc(city.now().plus(Duration.ofDays(9000))))
                     .update();
             // A crew whose shift starts later in the day would be planned for.
@@ -172,7 +172,7 @@ class CollectingIT extends RecyclingTestBase {
 
     private int countJobsWithoutStopOrReason() {
         return jdbc.sql("""
-                SELECT count(*) FROM collection_job j
+                SELECT count(*) FROM recycling_job j
                 WHERE state = 'open' AND not_before <= :now AND unplanned IS NULL
                   AND NOT EXISTS (SELECT FROM stop t WHERE t.job_id = j.job_id AND t.state = 'planned')
                   AND point_id IN (SELECT point_id FROM recycling_point WHERE name = 'Gate')
@@ -195,7 +195,7 @@ class CollectingIT extends RecyclingTestBase {
                     SELECT gen_random_uuid(), 'Gate', 31.18 + 0.0011 * (n * 37 % 180), 121.38 + 0.0011 * (n * 101 % 180), :now
                     FROM generate_series(1, :points) AS n
                     RETURNING point_id)
-                INSERT INTO collection_job (job_id, point_id, state, urgency, raised_at, not_before)
+                INSERT INTO recycling_job (job_id, point_id, state, urgency, raised_at, not_before)
                 SELECT gen_random_uuid(), point_id, 'open', 5, :now, :now FROM point
                 """).param("points", points).param("now", Row.utc(city.now())).update();
     }
@@ -1111,10 +1111,10 @@ class CollectingIT extends RecyclingTestBase {
         Bin paper = new Bin(plastic.pointId(), city.device(plastic.pointId(), "paper"));
         jdbc.sql("""
                 WITH job AS (
-                    INSERT INTO collection_job (job_id, point_id, state, urgency, raised_at, not_before)
+                    INSERT INTO recycling_job (job_id, point_id, state, urgency, raised_at, not_before)
                     VALUES (gen_random_uuid(), :id, 'open', 10, :now, :now) RETURNING *)
                 INSERT INTO collection_job_bin (job_id, bin_id, cause)
-                SELECT job_id, bin_id, 'full' FROM job JOIN bin USING (point_id)
+                SELECT job_id, bin_id, 'full' FROM job JOIN recycling_bin USING (point_id)
                 """)
                 .param("id", plastic.pointId())
                 .param("now", Row.utc(city.now()))
@@ -1165,7 +1165,7 @@ class CollectingIT extends RecyclingTestBase {
                         SELECT gen_random_uuid(), 'Half full', 31.2, 121.4, :now FROM generate_series(1, 60)
                         RETURNING point_id),
                     bin AS (
-                        INSERT INTO bin (bin_id, point_id, material, volume_litres)
+                        INSERT INTO recycling_bin (bin_id, point_id, material, volume_litres)
                         SELECT gen_random_uuid(), point_id, 'glass', 240 FROM point RETURNING bin_id)
                     INSERT INTO bin_state (bin_id, last_measured_at, filled_at, fill_percent)
                     SELECT bin_id, :now, :now, 60 FROM bin
@@ -1182,7 +1182,7 @@ class CollectingIT extends RecyclingTestBase {
 
     private long halfFullForecasts() {
         return jdbc.sql("""
-                        SELECT count(*) FROM bin_forecast JOIN bin USING (bin_id)
+                        SELECT count(*) FROM bin_forecast JOIN recycling_bin USING (bin_id)
                             JOIN recycling_point USING (point_id) WHERE name = 'Half full'
                         """).query(Long.class).single();
     }

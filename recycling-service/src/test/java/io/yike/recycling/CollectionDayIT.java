@@ -44,7 +44,7 @@ class CollectionDayIT extends RecyclingTestBase {
         retireCrews();
         jdbc.sql("""
                 UPDATE recycling_point SET retired_at = :now
-                WHERE point_id IN (SELECT point_id FROM bin WHERE material_code = :code)
+                WHERE point_id IN (SELECT point_id FROM recycling_bin WHERE material_code = :code)
                 """).param("now", Row.utc(city.now())).param("code", code).update();
     }
 
@@ -129,7 +129,7 @@ class CollectionDayIT extends RecyclingTestBase {
                     SELECT gen_random_uuid(), 'Gate', 31.23 + 0.0002 * (n * 37 % 199), 121.45 + 0.0003 * (n * 101 % 211), :now
                     FROM generate_series(1, 600) AS n
                     RETURNING point_id)
-                INSERT INTO bin (bin_id, point_id, material, material_code, volume_litres)
+                INSERT INTO recycling_bin (bin_id, point_id, material, material_code, volume_litres)
                 SELECT gen_random_uuid(), point_id, 'other', :code, 2500 FROM point
                 """).param("now", Row.utc(city.now())).param("code", code).update();
         Map<String, Object> truck = crewFields("09:00", "18:00");

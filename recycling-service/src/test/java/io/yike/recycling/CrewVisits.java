@@ -35,23 +35,23 @@ final class CrewVisits {
                     "SELECT pg_advisory_xact_lock(hashtext('yike.recycling.plan'))",
                     "SELECT pg_advisory_xact_lock(hashtext('yike.recycling.jobs'))",
                     """
-                    INSERT INTO collection_job (job_id, %s, state, urgency, raised_at, not_before)
+                    INSERT INTO recycling_job (job_id, %s, state, urgency, raised_at, not_before)
                     VALUES (gen_random_uuid(), :id, 'open', 9, :now, :now) ON CONFLICT DO NOTHING
                     """,
                     """
                     INSERT INTO collection_job_bin (job_id, bin_id, cause)
-                    SELECT job_id, bin_id, 'full' FROM collection_job JOIN bin USING (point_id)
+                    SELECT job_id, bin_id, 'full' FROM recycling_job JOIN recycling_bin USING (point_id)
                     WHERE point_id = :id AND material = 'plastic' ON CONFLICT DO NOTHING
                     """,
                     """
                     UPDATE stop SET state = 'dropped'
-                    WHERE state = 'planned' AND job_id IN (SELECT job_id FROM collection_job WHERE %s = :id)
+                    WHERE state = 'planned' AND job_id IN (SELECT job_id FROM recycling_job WHERE %s = :id)
                     """,
                     """
                     INSERT INTO stop (stop_id, job_id, crew_id, day, position, planned_at, state, grams, litres, arrived_at)
                     SELECT :stopId, job_id, :crewId, (:now::timestamptz AT TIME ZONE 'Asia/Shanghai')::date, 0, :now,
                         'arrived', 0, 240, :now
-                    FROM collection_job WHERE %s = :id AND state = 'open'
+                    FROM recycling_job WHERE %s = :id AND state = 'open'
                     """)) {
                 var sql = jdbc.sql(statement.replace("%s", column))
                         .params(Map.of("id", id, "stopId", stopId, "crewId", crewId, "now", Row.utc(city.now())));

@@ -107,7 +107,7 @@ class ErasureIT {
         assertThatThrownBy(() -> jdbc.sql("""
                         INSERT INTO drop_off (drop_off_id, resident_id, bin_id, state, code, created_at, expires_at)
                         SELECT gen_random_uuid(), :id, bin_id, 'awaiting', '000000', now(), now() + interval '1 minute'
-                        FROM bin LIMIT 1
+                        FROM recycling_bin LIMIT 1
                         """).param("id", resident).update()).hasMessageContaining("no open account");
     }
 

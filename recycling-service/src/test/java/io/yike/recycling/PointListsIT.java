@@ -19,7 +19,7 @@ class PointListsIT extends RecyclingTestBase {
     /// Other tests share the database, and must not get jobs for these bins.
     @AfterEach
     void removeSchedules() {
-        jdbc.sql("UPDATE material SET schedule = NULL; UPDATE bin SET schedule = NULL WHERE schedule IS NOT NULL")
+        jdbc.sql("UPDATE material SET schedule = NULL; UPDATE recycling_bin SET schedule = NULL WHERE schedule IS NOT NULL")
                 .update();
     }
 
@@ -45,7 +45,7 @@ class PointListsIT extends RecyclingTestBase {
     private List<String> bins() {
         return jdbc.sql("""
                         SELECT concat_ws(' ', trim(replace(name, :street, '')), material_code, volume_litres, schedule)
-                        FROM bin JOIN recycling_point USING (point_id) WHERE strpos(name, :street) > 0
+                        FROM recycling_bin JOIN recycling_point USING (point_id) WHERE strpos(name, :street) > 0
                         """)
                 .param("street", street)
                 .query((row, _) -> String.valueOf(row.getString(1)))

@@ -717,7 +717,7 @@ class RecyclingAccessIT {
         Planned stop = stopOf(city, crewId, "arrived");
         jdbc.sql("""
                 INSERT INTO collection_job_bin (job_id, bin_id, cause)
-                SELECT j.job_id, b.bin_id, 'full' FROM collection_job j JOIN bin b USING (point_id)
+                SELECT j.job_id, b.bin_id, 'full' FROM recycling_job j JOIN recycling_bin b USING (point_id)
                 WHERE j.job_id = :id AND b.material = 'plastic'
                 """).param("id", stop.jobId()).update();
         city.operator().post("/v1/stops/" + stop.stopId() + "/finish", RecyclingFixture.collected(grams));
@@ -735,7 +735,7 @@ class RecyclingAccessIT {
 
     /// Postpones all open jobs, and waits for a running plan to finish.
     private void stopPlanning(RecyclingFixture city) {
-        jdbc.sql("UPDATE collection_job SET not_before = :never WHERE state = 'open'")
+        jdbc.sql("UPDATE recycling_job SET not_before = :never WHERE state = 'open'")
                 .param("never", Row.utc(city.now().plus(Duration.ofDays(9000))))
                 .update();
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('yike.recycling.plan'))")
@@ -764,7 +764,7 @@ class RecyclingAccessIT {
         Planned stop = new Planned(UUID.randomUUID(), UUID.randomUUID());
         jdbc.sql("""
                 WITH job AS (
-                    INSERT INTO collection_job (job_id, point_id, state, urgency, raised_at, not_before)
+                    INSERT INTO recycling_job (job_id, point_id, state, urgency, raised_at, not_before)
                     VALUES (:jobId, :pointId, 'open', 10, :now, :now)
                 )
                 INSERT INTO stop (stop_id, job_id, crew_id, day, position, planned_at, state, grams, litres, arrived_at)

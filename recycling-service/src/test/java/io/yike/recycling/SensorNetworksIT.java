@@ -107,7 +107,7 @@ class SensorNetworksIT extends RecyclingTestBase {
 
         jdbc.sql("""
                 UPDATE bin_state SET filled_at = filled_at - interval '11 years'
-                WHERE bin_id IN (SELECT bin_id FROM bin WHERE point_id = :id)
+                WHERE bin_id IN (SELECT bin_id FROM recycling_bin WHERE point_id = :id)
                 """).param("id", pointId).update();
         findSilentSensors();
         findSilentSensors();

@@ -58,9 +58,9 @@ abstract class WithBins extends RecyclingTestBase {
             for (String statement : List.of(
                     "UPDATE crew SET retired_at = :now WHERE retired_at IS NULL",
                     "UPDATE stop SET state = 'dropped' WHERE state IN ('planned', 'arrived')",
-                    "UPDATE collection_job SET not_before = :now::timestamptz + interval '9000 days' WHERE state = 'open'",
+                    "UPDATE recycling_job SET not_before = :now::timestamptz + interval '9000 days' WHERE state = 'open'",
                     "UPDATE material SET schedule = NULL WHERE schedule IS NOT NULL",
-                    "UPDATE bin SET schedule = NULL WHERE schedule IS NOT NULL",
+                    "UPDATE recycling_bin SET schedule = NULL WHERE schedule IS NOT NULL",
                     "UPDATE city_holidays SET dates = '{}'")) {
                 jdbc.sql(statement).param("now", Row.utc(city.now())).update();
             }

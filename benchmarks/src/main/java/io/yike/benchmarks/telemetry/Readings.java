@@ -34,7 +34,7 @@ final class Readings {
                         VALUES ('%1$s', 'Gate', 31.2, 121.4, now())
                         """.formatted(device));
                 statement.addBatch("""
-                        INSERT INTO bin (bin_id, point_id, material, volume_litres) VALUES ('%1$s', '%1$s', 'paper', 240)
+                        INSERT INTO recycling_bin (bin_id, point_id, material, volume_litres) VALUES ('%1$s', '%1$s', 'paper', 240)
                         """.formatted(device));
                 statement.addBatch("""
                         INSERT INTO device (device_id, bin_id, registered_at) VALUES ('%1$s', '%1$s', now())

@@ -210,7 +210,7 @@ final class BookingAndRecyclingRules {
                         "select count(*) from stop",
                         """
                         select 'job ' || job.job_id || ' is ' || job.state || ', and on ' || count(*) || ' routes'
-                          from stop join collection_job job on job.job_id = stop.job_id
+                          from stop join recycling_job job on job.job_id = stop.job_id
                          where stop.state in ('planned', 'arrived')
                            -- A crew that was offline may arrive at bins whose job was withdrawn.
                            and not (stop.state = 'arrived' and job.state = 'void' and job.point_id is not null)

@@ -244,7 +244,7 @@ class StackCheckTest {
                         values ('%1$s', now(), now() + interval '2 hours', 3, 1);""".formatted(EVENT)),
                 Arguments.of(
                         "A job is on one route, and only while it is to be done", "recycling-service", """
-                        insert into collection_job (job_id, point_id, state, urgency, raised_at, not_before, ended_at)
+                        insert into recycling_job (job_id, point_id, state, urgency, raised_at, not_before, ended_at)
                         values ('%1$s', '%1$s', 'collected', 1, now(), now(), now());
                         insert into stop (stop_id, job_id, crew_id, day, position, planned_at, state, grams, litres)
                         values ('%1$s', '%1$s', '%1$s', current_date, 0, now(), 'planned', 1, 1);""".formatted(

@@ -26,7 +26,7 @@ class BinCalendars {
             SELECT bin_id, material_code, latitude, longitude, coalesce(bin.schedule, m.schedule) AS wanted,
                 greatest(emptied_at, refused_at) AS visited_at,
                 coalesce(refused_at > coalesce(emptied_at, '-infinity'), false) AS was_refused
-            FROM bin JOIN material m ON m.code = bin.material_code JOIN recycling_point p USING (point_id)
+            FROM recycling_bin bin JOIN material m ON m.code = bin.material_code JOIN recycling_point p USING (point_id)
             WHERE removed_at IS NULL AND retired_at IS NULL AND coalesce(bin.schedule, m.schedule) IS NOT NULL""";
 
     private final JdbcClient jdbc;

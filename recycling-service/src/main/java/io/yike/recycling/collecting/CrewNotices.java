@@ -55,7 +55,7 @@ public class CrewNotices {
         jdbc.sql("""
                 INSERT INTO crew_notice (notice_id, crew_id, kind, stop_id, change_id, at)
                 SELECT :changeId, s.crew_id, :kind, s.stop_id, :changeId, :at
-                FROM stop s JOIN collection_job j USING (job_id) JOIN crew_shift USING (crew_id, day)
+                FROM stop s JOIN recycling_job j USING (job_id) JOIN crew_shift USING (crew_id, day)
                 WHERE j.pickup_id = :pickupId AND s.state IN ('planned', 'arrived')
                 LIMIT 1
                 """)
@@ -71,7 +71,7 @@ public class CrewNotices {
         jdbc.sql("""
                 INSERT INTO crew_notice (notice_id, crew_id, kind, stop_id, change_id, amount, at)
                 SELECT :changeId, s.crew_id, :kind, s.stop_id, :changeId, :amount, :at
-                FROM stop s JOIN collection_job j USING (job_id)
+                FROM stop s JOIN recycling_job j USING (job_id)
                 WHERE j.pickup_id = :pickupId AND 'crew:' || s.crew_id = :account
                 ORDER BY s.planned_at DESC LIMIT 1
                 """)
@@ -104,7 +104,7 @@ public class CrewNotices {
                                 SELECT reason FROM pickup_change
                                 WHERE pickup_id = j.pickup_id AND kind = 'corrected' AND at <= n.at
                                 ORDER BY at DESC, change_id DESC LIMIT 1), s.reason)
-                            FROM stop s JOIN collection_job j USING (job_id)
+                            FROM stop s JOIN recycling_job j USING (job_id)
                                 LEFT JOIN pickup p ON p.pickup_id = j.pickup_id
                             WHERE s.stop_id = n.stop_id AND p.forgotten IS NOT TRUE)
                         WHEN c.actor_role <> 'resident' THEN c.reason

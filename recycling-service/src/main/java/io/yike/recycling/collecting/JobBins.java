@@ -26,10 +26,10 @@ public class JobBins {
 
     /// The points that a crew on its shift is at or driving to, with the crew's planned stops there.
     private static final String UNDER_WAY = """
-            SELECT s.job_id FROM stop s JOIN collection_job j USING (job_id)
+            SELECT s.job_id FROM stop s JOIN recycling_job j USING (job_id)
                 JOIN (
                     SELECT DISTINCT ON (t.crew_id) t.crew_id, k.point_id
-                    FROM stop t JOIN collection_job k USING (job_id) LEFT JOIN crew_shift w USING (crew_id, day)
+                    FROM stop t JOIN recycling_job k USING (job_id) LEFT JOIN crew_shift w USING (crew_id, day)
                     WHERE t.state IN ('planned', 'arrived')
                       AND (t.state = 'arrived' OR (w.ended_at IS NULL AND w.started_at > :now::timestamptz - interval '1 day'))
                     ORDER BY t.crew_id, t.state COLLATE pg_c_utf8, t.planned_at, t.position) AS next
@@ -72,7 +72,7 @@ public class JobBins {
                     f.computed_at, f.full_at, c.next_visit,
                     b.bin_id IN (SELECT bin_id FROM stuck_alarm WHERE cleared_at IS NULL) AS stuck,
                     b.bin_id IN (SELECT bin_id FROM silent_alarm WHERE cleared_at IS NULL) AS silent
-                FROM collection_job j JOIN collection_job_bin b USING (job_id) JOIN bin USING (bin_id)
+                FROM recycling_job j JOIN collection_job_bin b USING (job_id) JOIN recycling_bin bin USING (bin_id)
                     LEFT JOIN bin_state s USING (bin_id) LEFT JOIN bin_forecast f USING (bin_id)
                     LEFT JOIN bin_calendar c USING (bin_id)
                 WHERE j.state = 'open'
@@ -92,11 +92,11 @@ public class JobBins {
                 .sql("""
                         SELECT *, coalesce(open.job_id IN (%s), false) AS under_way,
                             coalesce(open.open_causes, '{}') AS causes
-                        FROM (SELECT bin_id, emptied_at FROM bin WHERE bin_id = ANY (:ids)) AS bin
+                        FROM (SELECT bin_id, emptied_at FROM recycling_bin WHERE bin_id = ANY (:ids)) AS bin
                             LEFT JOIN bin_calendar USING (bin_id)
                             LEFT JOIN (
                                 SELECT job_id, bin_id, coalesce(b.causes, ARRAY[b.cause]) AS open_causes
-                                FROM collection_job j JOIN collection_job_bin b USING (job_id) WHERE j.state = 'open'
+                                FROM recycling_job j JOIN collection_job_bin b USING (job_id) WHERE j.state = 'open'
                             ) AS open USING (bin_id)
                         """.formatted(UNDER_WAY))
                 .param("ids", binIds.toArray(UUID[]::new))
@@ -116,7 +116,7 @@ public class JobBins {
     /// Creates a job without bins.
     void addJob(UUID jobId, UUID pointId, int urgency, Instant now) {
         jdbc.sql("""
-                INSERT INTO collection_job (job_id, point_id, state, urgency, raised_at, not_before)
+                INSERT INTO recycling_job (job_id, point_id, state, urgency, raised_at, not_before)
                 VALUES (:id, :pointId, 'open', :urgency, :now, :now)
                 """)
                 .param("id", jobId)
@@ -129,10 +129,13 @@ public class JobBins {
     /// Adds a bin to a job, or replaces its causes. Without any, it keeps showing its last one.
     void put(UUID jobId, UUID binId, Set<Cause> causes) {
         jdbc.sql("""
-                INSERT INTO collection_job_bin AS known (job_id, bin_id, cause, causes)
-                VALUES (:jobId, :binId, coalesce((:causes::text[])[1], 'requested'), :causes)
-                ON CONFLICT (job_id, bin_id)
-                    DO UPDATE SET causes = excluded.causes, cause = coalesce(excluded.causes[1], known.cause)
+                INSERT INTO collection_job_bin AS known (job_id, bin_id, cause, main_cause, causes)
+                VALUES (
+                    :jobId, :binId, CASE WHEN 'full' = ANY (:causes::text[]) THEN 'full' ELSE 'soon_full' END,
+                    coalesce((:causes::text[])[1], 'requested'), :causes)
+                ON CONFLICT (job_id, bin_id) DO UPDATE SET
+                    cause = excluded.cause, causes = excluded.causes,
+                    main_cause = coalesce(excluded.causes[1], known.main_cause, known.cause)
                 """)
                 .param("jobId", jobId)
                 .param("binId", binId)
@@ -153,8 +156,8 @@ public class JobBins {
     void split(UUID jobId, UUID newJobId, List<UUID> binIds) {
         for (String statement : List.of(
                 """
-                INSERT INTO collection_job (job_id, point_id, state, urgency, raised_at, not_before)
-                SELECT :newId, point_id, state, urgency, raised_at, not_before FROM collection_job WHERE job_id = :id
+                INSERT INTO recycling_job (job_id, point_id, state, urgency, raised_at, not_before)
+                SELECT :newId, point_id, state, urgency, raised_at, not_before FROM recycling_job WHERE job_id = :id
                 """, "UPDATE collection_job_bin SET job_id = :newId WHERE job_id = :id AND bin_id = ANY (:bins)")) {
             jdbc.sql(statement)
                     .param("id", jobId)
@@ -166,7 +169,7 @@ public class JobBins {
 
     /// Has the planner consider a job again, with this urgency.
     void reconsider(UUID jobId, int urgency) {
-        jdbc.sql("UPDATE collection_job SET urgency = :urgency, considered_at = NULL WHERE job_id = :id")
+        jdbc.sql("UPDATE recycling_job SET urgency = :urgency, considered_at = NULL WHERE job_id = :id")
                 .param("urgency", urgency)
                 .param("id", jobId)
                 .update();

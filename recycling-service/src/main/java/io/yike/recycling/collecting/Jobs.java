@@ -37,7 +37,7 @@ public class Jobs {
             CASE WHEN level_at > :at::timestamptz - interval '1 day'
                     AND NOT coalesce(bin.emptied_at BETWEEN level_at AND :at, false)
                     AND NOT EXISTS (SELECT FROM stuck_alarm a WHERE a.bin_id = bin.bin_id AND a.cleared_at IS NULL)
-                THEN level WHEN b.cause = 'scheduled' THEN :assumed ELSE 100 END""";
+                THEN level WHEN b.main_cause = 'scheduled' THEN :assumed ELSE 100 END""";
 
     private final Clock clock;
     private final JdbcClient jdbc;
@@ -67,7 +67,7 @@ public class Jobs {
                 SELECT pickup_id, state FROM pickup p
                 WHERE state IN ('booked', 'missed')
                   AND NOT EXISTS (
-                      SELECT FROM collection_job j
+                      SELECT FROM recycling_job j
                       WHERE j.pickup_id = p.pickup_id AND j.state = 'open' AND (p.state = 'booked' OR j.urgency = 10))
                 ORDER BY created_at, pickup_id
                 """)
@@ -79,7 +79,7 @@ public class Jobs {
     /// Creates a job for a pickup, or raises the urgency of its open job.
     public void addPickup(UUID jobId, UUID pickupId, int urgency, Instant now) {
         jdbc.sql("""
-                INSERT INTO collection_job AS known (job_id, pickup_id, state, urgency, raised_at, not_before)
+                INSERT INTO recycling_job AS known (job_id, pickup_id, state, urgency, raised_at, not_before)
                 VALUES (:id, :pickupId, 'open', :urgency, :now, :now)
                 ON CONFLICT (pickup_id) WHERE state = 'open'
                     DO UPDATE SET urgency = greatest(known.urgency, excluded.urgency)
@@ -97,7 +97,7 @@ public class Jobs {
     public List<UUID> voidEndedPickups(Instant now) {
         return jdbc.sql("""
                 WITH ended AS (
-                    UPDATE collection_job j SET state = CASE p.state WHEN 'collected' THEN 'collected' ELSE 'void' END,
+                    UPDATE recycling_job j SET state = CASE p.state WHEN 'collected' THEN 'collected' ELSE 'void' END,
                         ended_at = :now
                     FROM pickup p
                     WHERE p.pickup_id = j.pickup_id AND j.state = 'open' AND p.ended_at IS NOT NULL
@@ -124,7 +124,7 @@ public class Jobs {
                         FOR NO KEY UPDATE SKIP LOCKED)
                     RETURNING pickup_id
                 ), reopened AS (
-                    UPDATE collection_job j SET considered_at = NULL, unplanned = NULL
+                    UPDATE recycling_job j SET considered_at = NULL, unplanned = NULL
                     FROM changed WHERE j.pickup_id = changed.pickup_id AND j.state = 'open'
                     RETURNING j.job_id
                 )
@@ -137,7 +137,7 @@ public class Jobs {
     ///
     /// @param pickupId the pickup that holds the outcome, which may replace the job's earlier one
     void endPickup(UUID jobId, UUID pickupId, JobState state, Instant at) {
-        jdbc.sql("UPDATE collection_job SET pickup_id = :pickupId, state = :state, ended_at = :at WHERE job_id = :id")
+        jdbc.sql("UPDATE recycling_job SET pickup_id = :pickupId, state = :state, ended_at = :at WHERE job_id = :id")
                 .param("pickupId", pickupId)
                 .param("state", WireValues.wireValue(state))
                 .param("at", Row.utc(at))
@@ -151,12 +151,12 @@ public class Jobs {
     /// @return whether the job changed
     boolean correct(Stop stop, JobState state, Instant finishedAt) {
         return jdbc.sql("""
-                        UPDATE collection_job j
+                        UPDATE recycling_job j
                         SET state = new.state, ended_at = CASE WHEN new.state <> 'open' THEN :at END, considered_at = NULL
                         FROM (
                             SELECT CASE WHEN :state = 'open' AND EXISTS (
                                 SELECT FROM collection_job_bin mine JOIN collection_job_bin theirs USING (bin_id)
-                                    JOIN collection_job other ON other.job_id = theirs.job_id
+                                    JOIN recycling_job other ON other.job_id = theirs.job_id
                                 WHERE mine.job_id = :id AND other.job_id <> :id AND other.state = 'open')
                             THEN 'void' ELSE :state END AS state) AS new
                         WHERE job_id = :id AND j.state <> new.state
@@ -174,7 +174,7 @@ public class Jobs {
     /// shift that runs past midnight.
     public List<CollectionJob> listDue(Instant now, Instant endOfDay) {
         return withLoads(jdbc.sql("""
-                SELECT j.* FROM collection_job j LEFT JOIN pickup p USING (pickup_id) LEFT JOIN pickup_slot s USING (slot_id)
+                SELECT j.* FROM recycling_job j LEFT JOIN pickup p USING (pickup_id) LEFT JOIN pickup_slot s USING (slot_id)
                 WHERE j.state = 'open' AND j.not_before <= :now
                   AND (s.slot_id IS NULL OR s.starts_at < :endOfDay + (SELECT make_interval(mins => greatest(max(shift_end) - 1440, 0)) FROM crew))
                 ORDER BY j.urgency DESC, j.raised_at, j.job_id
@@ -192,7 +192,7 @@ public class Jobs {
     public boolean hasUnplanned(Instant now, Instant endOfDay, LocalDate day, int second, Instant consideredBefore) {
         return jdbc.sql("""
                 SELECT EXISTS (
-                    SELECT FROM collection_job j
+                    SELECT FROM recycling_job j
                         LEFT JOIN pickup p USING (pickup_id) LEFT JOIN pickup_slot s USING (slot_id)
                     WHERE j.state = 'open' AND j.not_before <= :now
                       AND (s.slot_id IS NULL OR s.starts_at < :endOfDay + (SELECT make_interval(mins => greatest(max(shift_end) - 1440, 0)) FROM crew))
@@ -223,7 +223,7 @@ public class Jobs {
     /// Stores why each job is unplanned; an empty reason means that it is on a route.
     void saveUnplannedReasons(Map<UUID, Optional<Unplanned>> reasonByJobId, Instant at) {
         jdbc.sql("""
-                UPDATE collection_job j SET unplanned = c.why, considered_at = :at
+                UPDATE recycling_job j SET unplanned = c.why, considered_at = :at
                 FROM unnest(:ids::uuid[], :whys::text[]) AS c (job_id, why) WHERE c.job_id = j.job_id
                 """)
                 .param("ids", reasonByJobId.keySet().toArray(UUID[]::new))
@@ -240,9 +240,9 @@ public class Jobs {
     /// plan for all, so it skips locked jobs: waiting could deadlock with a run that changes many in another order.
     public void reconsider() {
         jdbc.sql("""
-                UPDATE collection_job SET considered_at = NULL
+                UPDATE recycling_job SET considered_at = NULL
                 WHERE job_id IN (
-                    SELECT job_id FROM collection_job WHERE state = 'open' AND unplanned IS NOT NULL
+                    SELECT job_id FROM recycling_job WHERE state = 'open' AND unplanned IS NOT NULL
                     FOR NO KEY UPDATE SKIP LOCKED)
                 """).update();
     }
@@ -250,7 +250,7 @@ public class Jobs {
     /// Ends a point's job. That includes a withdrawn one, whose crew came all the same.
     public void end(UUID jobId, JobState state, Instant at) {
         jdbc.sql(
-                        "UPDATE collection_job SET state = :state, ended_at = :at WHERE job_id = :id AND state IN ('open', 'void')")
+                        "UPDATE recycling_job SET state = :state, ended_at = :at WHERE job_id = :id AND state IN ('open', 'void')")
                 .param("state", WireValues.wireValue(state))
                 .param("at", Row.utc(at))
                 .param("id", jobId)
@@ -259,7 +259,7 @@ public class Jobs {
 
     public void retry(UUID jobId, Instant notBefore) {
         boolean isOpen = jdbc.sql("""
-                        UPDATE collection_job SET not_before = :notBefore, considered_at = NULL
+                        UPDATE recycling_job SET not_before = :notBefore, considered_at = NULL
                         WHERE job_id = :id AND state = 'open'
                         """)
                         .param("notBefore", Row.utc(notBefore))
@@ -281,7 +281,8 @@ public class Jobs {
                     grams = coalesce(weight_grams, (volume_litres * fill / 100 * grams_per_litre)::bigint)
                 FROM (
                     SELECT b.bin_id, bin.volume_litres, m.grams_per_litre, w.weight_grams, %s AS fill
-                    FROM collection_job_bin b JOIN bin USING (bin_id) JOIN material m ON m.code = bin.material_code
+                    FROM collection_job_bin b JOIN recycling_bin bin USING (bin_id)
+                        JOIN material m ON m.code = bin.material_code
                         LEFT JOIN LATERAL (
                             SELECT fill_percent AS level, measured_at AS level_at FROM reading r
                             WHERE r.bin_id = bin.bin_id AND measured_at <= :at AND fill_percent IS NOT NULL
@@ -301,7 +302,7 @@ public class Jobs {
     }
 
     public CollectionJob get(UUID jobId) {
-        return withLoads(jdbc.sql("SELECT * FROM collection_job WHERE job_id = :id")
+        return withLoads(jdbc.sql("SELECT * FROM recycling_job WHERE job_id = :id")
                         .param("id", jobId)
                         .query(Row.to(Jobs::job))
                         .list())
@@ -312,7 +313,7 @@ public class Jobs {
         if (jobIds.isEmpty()) {
             return Map.of();
         }
-        return withLoads(jdbc.sql("SELECT * FROM collection_job WHERE job_id = ANY (:ids)")
+        return withLoads(jdbc.sql("SELECT * FROM recycling_job WHERE job_id = ANY (:ids)")
                         .param("ids", jobIds.toArray(UUID[]::new))
                         .query(Row.to(Jobs::job))
                         .list())
@@ -323,7 +324,7 @@ public class Jobs {
     /// Lists the matching rows, newest first.
     public List<CollectionJob> list(@Nullable JobState state, @Nullable Cursor after, int limit) {
         return withLoads(jdbc.sql("""
-                SELECT * FROM collection_job
+                SELECT * FROM recycling_job
                 WHERE (:state::text IS NULL OR state = :state)
                   AND (:afterId::uuid IS NULL OR (raised_at, job_id) < (:afterAt, :afterId))
                 ORDER BY raised_at DESC, job_id DESC
@@ -342,14 +343,14 @@ public class Jobs {
     private List<CollectionJob> withLoads(List<CollectionJob> jobs) {
         Map<UUID, List<Load>> loads = jdbc
                 .sql("""
-                        SELECT b.job_id, b.bin_id, b.cause, bin.volume_litres, %s,
+                        SELECT b.job_id, b.bin_id, coalesce(b.main_cause, b.cause) AS cause, bin.volume_litres, %s,
                             coalesce(b.litres, (bin.volume_litres * fill / 100)::bigint) AS litres,
                             coalesce(
                                 b.grams,
                                 CASE WHEN s.weighed_at > coalesce(bin.emptied_at, '-infinity') THEN s.weight_grams END,
                                 (bin.volume_litres * fill / 100 * m.grams_per_litre)::bigint) AS grams
-                        FROM collection_job_bin b JOIN bin USING (bin_id) LEFT JOIN bin_state s USING (bin_id)
-                            JOIN material m ON m.code = bin.material_code
+                        FROM collection_job_bin b JOIN recycling_bin bin USING (bin_id)
+                            LEFT JOIN bin_state s USING (bin_id) JOIN material m ON m.code = bin.material_code
                             CROSS JOIN LATERAL (
                                 SELECT %s AS fill FROM (SELECT s.fill_percent AS level, s.filled_at AS level_at) AS latest) f
                         WHERE b.job_id = ANY (:ids)

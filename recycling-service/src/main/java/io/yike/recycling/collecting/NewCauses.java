@@ -31,7 +31,7 @@ class NewCauses {
               AND s.filled_at + make_interval(secs => coalesce(60 * n.stale_after_minutes, :staleAfter)) >= :now
               AND NOT EXISTS (SELECT FROM stuck_alarm a WHERE a.bin_id = s.bin_id AND a.cleared_at IS NULL)
               AND NOT EXISTS (
-                  SELECT FROM collection_job_bin b JOIN collection_job j USING (job_id)
+                  SELECT FROM collection_job_bin b JOIN recycling_job j USING (job_id)
                   WHERE b.bin_id = s.bin_id
                     AND ((j.state = 'collected' AND j.ended_at >= s.filled_at)
                          OR (j.state = 'refused' AND j.ended_at >= s.filled_at - make_interval(secs => :refusedFor))))""";
@@ -65,7 +65,7 @@ class NewCauses {
         return filling("""
                 WITH open AS MATERIALIZED (
                     SELECT b.bin_id, unnest(coalesce(b.causes, ARRAY[b.cause])) AS cause
-                    FROM collection_job j JOIN collection_job_bin b USING (job_id) WHERE j.state = 'open')
+                    FROM recycling_job j JOIN collection_job_bin b USING (job_id) WHERE j.state = 'open')
                 SELECT * FROM (
                     SELECT bin_id, CASE WHEN fill_percent >= :full THEN 'full' ELSE 'soon_full' END AS cause
                     FROM (%s) AS filling
@@ -75,11 +75,11 @@ class NewCauses {
                     WHERE a.cleared_at IS NULL AND coalesce(s.filled_at, a.raised_at) < :silentSince
                       AND NOT EXISTS (SELECT FROM bin_calendar c WHERE c.bin_id = a.bin_id)
                       AND NOT EXISTS (
-                          SELECT FROM collection_job_bin b JOIN collection_job j USING (job_id)
+                          SELECT FROM collection_job_bin b JOIN recycling_job j USING (job_id)
                           WHERE b.bin_id = a.bin_id
                             AND (j.state = 'open' OR (j.state <> 'void' AND j.ended_at > :then::timestamptz - interval '1 day')))
                     UNION ALL
-                    SELECT bin_id, 'scheduled' FROM bin_calendar JOIN bin USING (bin_id)
+                    SELECT bin_id, 'scheduled' FROM bin_calendar JOIN recycling_bin USING (bin_id)
                     WHERE next_visit <= :day AND counted_at IS NOT DISTINCT FROM greatest(emptied_at, refused_at)
                 ) AS found
                 WHERE NOT EXISTS (SELECT FROM open WHERE open.bin_id = found.bin_id AND open.cause = found.cause)

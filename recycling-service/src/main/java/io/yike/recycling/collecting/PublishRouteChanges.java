@@ -32,7 +32,7 @@ class PublishRouteChanges implements CrewNotifications {
     public void pickupDetailsChanged(UUID pickupId, Instant at) {
         publish(
                 jdbc.sql("""
-                                SELECT crew_id FROM stop JOIN collection_job USING (job_id)
+                                SELECT crew_id FROM stop JOIN recycling_job USING (job_id)
                                 WHERE pickup_id = :id AND stop.state IN ('planned', 'arrived')
                                 """)
                         .param("id", pickupId)

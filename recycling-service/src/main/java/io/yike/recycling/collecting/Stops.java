@@ -61,7 +61,7 @@ public class Stops {
     /// Counts the open jobs that the latest plan expects the crew to do after unloading.
     public int countLater(UUID crewId) {
         return jdbc.sql("""
-                SELECT count(*) FROM later_job l JOIN collection_job j USING (job_id)
+                SELECT count(*) FROM later_job l JOIN recycling_job j USING (job_id)
                 WHERE l.crew_id = :crewId AND j.state = 'open'
                 """).param("crewId", crewId).query(Integer.class).single();
     }
@@ -229,7 +229,7 @@ public class Stops {
                 FROM unnest(:stops::uuid[], :jobs::uuid[], :crews::uuid[], :days::date[], :positions::int[],
                         :times::timestamptz[], :grams::bigint[], :litres::bigint[])
                     AS new (stop_id, job_id, crew_id, day, position, planned_at, grams, litres)
-                    JOIN collection_job j USING (job_id)
+                    JOIN recycling_job j USING (job_id)
                 WHERE j.state = 'open'
                 ON CONFLICT (job_id) WHERE state IN ('planned', 'arrived') DO UPDATE SET
                     position = excluded.position, planned_at = excluded.planned_at,
@@ -260,7 +260,7 @@ public class Stops {
                                 SELECT FROM stop WHERE job_id = j.job_id AND state = 'finished'))))
                             AND NOT EXISTS (
                                 SELECT FROM stop WHERE job_id = j.job_id AND state = 'arrived' AND arrived_at <= :at)
-                        FROM collection_job j WHERE job_id = :id
+                        FROM recycling_job j WHERE job_id = :id
                         """)
                 .param("at", Row.utc(at))
                 .param("id", dropped.jobId())

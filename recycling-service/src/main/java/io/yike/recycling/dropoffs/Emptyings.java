@@ -37,7 +37,7 @@ public class Emptyings {
                             JOIN drop_off d USING (drop_off_id)
                             CROSS JOIN LATERAL (
                                 SELECT j.ended_at, s.unloading_id
-                                FROM collection_job j
+                                FROM recycling_job j
                                     JOIN collection_job_bin b ON b.job_id = j.job_id AND b.bin_id = d.bin_id
                                     JOIN stop s ON s.job_id = j.job_id AND s.outcome = 'collected'
                                 WHERE j.point_id = w.point_id AND j.state = 'collected' AND j.ended_at >= w.weighed_at

@@ -107,7 +107,7 @@ public class PersonalData {
                             'credited', CASE WHEN w.credited IS NOT NULL
                                 THEN json_build_object('amount', w.credited, 'currency', w.currency) END,
                             'credit', w.state, 'heldBecause', nullif(w.reasons, '{}'))) ORDER BY d.created_at), '[]')
-                        FROM drop_off d JOIN bin USING (bin_id) JOIN recycling_point point USING (point_id)
+                        FROM drop_off d JOIN recycling_bin bin USING (bin_id) JOIN recycling_point point USING (point_id)
                             LEFT JOIN weigh_in w ON w.drop_off_id = d.drop_off_id
                         WHERE d.resident_id = :id),
                     'credit', json_build_object(

@@ -41,13 +41,13 @@ public class TypedTexts {
             UPDATE stop
             SET reason = CASE WHEN outcome <> 'collected' THEN :erased END, photo_ids = '{}',
                 photo = CASE WHEN outcome <> 'collected' AND NOT corrected THEN :erased END
-            WHERE job_id IN (SELECT job_id FROM collection_job WHERE pickup_id = ANY (:pickups))
+            WHERE job_id IN (SELECT job_id FROM recycling_job WHERE pickup_id = ANY (:pickups))
                 AND (reason <> :erased OR photo <> :erased OR photo_ids <> '{}')
             """,
             """
             UPDATE stop_correction SET reason = :erased
             WHERE reason <> :erased AND stop_id IN (
-                SELECT stop_id FROM stop JOIN collection_job USING (job_id) WHERE pickup_id = ANY (:pickups))
+                SELECT stop_id FROM stop JOIN recycling_job USING (job_id) WHERE pickup_id = ANY (:pickups))
             """,
             """
             UPDATE custody_entry SET reason = :erased
@@ -123,7 +123,7 @@ public class TypedTexts {
         jdbc.sql("""
                         SELECT unnest(photo_ids) AS photo_id, false AS by_staff FROM pickup WHERE pickup_id = ANY (:pickups)
                         UNION
-                        SELECT unnest(photo_ids), true FROM stop JOIN collection_job USING (job_id)
+                        SELECT unnest(photo_ids), true FROM stop JOIN recycling_job USING (job_id)
                         WHERE pickup_id = ANY (:pickups)
                         """)
                 .param("pickups", pickups)

@@ -88,7 +88,7 @@ public class Figures {
                         WHERE state = 'collected'
                           AND (SELECT count(*) FROM stop s WHERE s.job_id = j.job_id AND s.state = 'finished') <= 1)
                     AS at_once
-                FROM collection_job j
+                FROM recycling_job j
                 WHERE state IN ('collected', 'refused') AND ended_at >= :from AND ended_at < :until
                 """)
                 .param("from", Row.utc(from))

@@ -307,7 +307,7 @@ public class Pickups {
                 .sql("""
                 SELECT id,
                     (SELECT pickup_id FROM pickup WHERE replaces_id = id) AS replaced_by,
-                    (SELECT crew_id FROM collection_job JOIN stop USING (job_id)
+                    (SELECT crew_id FROM recycling_job JOIN stop USING (job_id)
                      WHERE pickup_id = id AND stop.state <> 'dropped' ORDER BY planned_at DESC LIMIT 1) AS crew_id
                 FROM unnest(:ids::uuid[]) AS id
                 """)

@@ -60,7 +60,7 @@ public class Materials {
     public Map<String, Integer> countBins() {
         return jdbc
                 .sql("""
-                        SELECT material_code, count(*)::integer AS bins FROM bin JOIN recycling_point USING (point_id)
+                        SELECT material_code, count(*)::integer AS bins FROM recycling_bin JOIN recycling_point USING (point_id)
                         WHERE removed_at IS NULL AND retired_at IS NULL GROUP BY material_code
                         """)
                 .query(Row.to(row -> Map.entry(row.text("material_code"), row.integer("bins"))))
@@ -110,7 +110,7 @@ public class Materials {
             return false;
         }
         for (String statement : List.of(
-                "UPDATE bin SET material_code = material WHERE material_code = :code",
+                "UPDATE recycling_bin SET material_code = material WHERE material_code = :code",
                 "DELETE FROM material WHERE code = :code")) {
             jdbc.sql(statement).param("code", code).update();
         }

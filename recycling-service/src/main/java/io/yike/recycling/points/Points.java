@@ -31,7 +31,7 @@ import org.springframework.stereotype.Repository;
 public class Points {
 
     private static final String SELECT_BINS =
-            "SELECT bin.*, " + Materials.COLUMNS + " FROM bin JOIN material m ON m.code = bin.material_code";
+            "SELECT bin.*, " + Materials.COLUMNS + " FROM recycling_bin bin JOIN material m ON m.code = bin.material_code";
 
     private final JdbcClient jdbc;
 
@@ -121,7 +121,7 @@ public class Points {
 
     public void add(Bin bin) {
         write(bin, """
-                INSERT INTO bin (bin_id, point_id, material, material_code, volume_litres, schedule)
+                INSERT INTO recycling_bin (bin_id, point_id, material, material_code, volume_litres, schedule)
                 VALUES (:id, :pointId, :family, :code, :litres, :schedule)
                 """);
     }
@@ -129,7 +129,7 @@ public class Points {
     /// Replaces a bin's material, volume and schedule. A removed bin returns.
     public void update(Bin bin) {
         write(bin, """
-                UPDATE bin SET material = :family, material_code = :code, volume_litres = :litres, schedule = :schedule,
+                UPDATE recycling_bin SET material = :family, material_code = :code, volume_litres = :litres, schedule = :schedule,
                     removed_at = NULL
                 WHERE bin_id = :id AND point_id = :pointId
                 """);
@@ -159,7 +159,7 @@ public class Points {
     /// Marks a bin as removed, and retires its device. The row stays for its readings and drop-offs.
     public void remove(Bin bin, Instant at) {
         for (String statement : List.of(
-                "UPDATE bin SET removed_at = :at WHERE bin_id = :id",
+                "UPDATE recycling_bin SET removed_at = :at WHERE bin_id = :id",
                 "UPDATE device SET retired_at = greatest(:at, registered_at) WHERE bin_id = :id AND retired_at IS NULL")) {
             jdbc.sql(statement).param("at", Row.utc(at)).param("id", bin.id()).update();
         }
@@ -171,7 +171,7 @@ public class Points {
                 WHERE point_id = :id AND retired_at IS NULL
                 """, """
                 UPDATE device SET retired_at = :at
-                WHERE retired_at IS NULL AND bin_id IN (SELECT bin_id FROM bin WHERE point_id = :id)
+                WHERE retired_at IS NULL AND bin_id IN (SELECT bin_id FROM recycling_bin WHERE point_id = :id)
                 """)) {
             jdbc.sql(statement).param("at", Row.utc(at)).param("id", pointId).update();
         }
@@ -201,7 +201,7 @@ public class Points {
         return withDetails(jdbc.sql("""
                 SELECT * FROM recycling_point p
                 WHERE retired_at IS NULL AND (:material::text IS NULL
-                       OR EXISTS (SELECT FROM bin b WHERE b.point_id = p.point_id AND b.material = :material
+                       OR EXISTS (SELECT FROM recycling_bin b WHERE b.point_id = p.point_id AND b.material = :material
                                   AND b.removed_at IS NULL))
                   AND (:afterId::uuid IS NULL OR (registered_at, point_id) < (:afterAt, :afterId))
                 ORDER BY registered_at DESC, point_id DESC
@@ -229,7 +229,7 @@ public class Points {
 
     /// Installs a device in its bin, and retires the previous one.
     public void add(Device device) {
-        jdbc.sql("SELECT FROM bin WHERE bin_id = :binId FOR UPDATE")
+        jdbc.sql("SELECT FROM recycling_bin WHERE bin_id = :binId FOR UPDATE")
                 .param("binId", device.binId())
                 .query((_, _) -> true)
                 .list();
@@ -321,7 +321,7 @@ public class Points {
     /// The materials of all bins that have a device with a lock, at points that are not retired.
     public List<Material> listMaterialsWithDevice() {
         return jdbc.sql("""
-                SELECT DISTINCT material FROM bin JOIN device d USING (bin_id) JOIN recycling_point p USING (point_id)
+                SELECT DISTINCT material FROM recycling_bin JOIN device d USING (bin_id) JOIN recycling_point p USING (point_id)
                 WHERE d.retired_at IS NULL AND d.network_id IS NULL AND p.retired_at IS NULL
                 """)
                 .query(Row.to(row -> WireValues.constant(Material.class, row.text("material"))))

@@ -32,7 +32,7 @@ public class StuckSensors {
         FillRules rules = settings.collecting().fillRules();
         jdbc.sql("""
                 UPDATE stuck_alarm a SET cleared_at = greatest(raised_at, :now)
-                FROM bin
+                FROM recycling_bin bin
                 WHERE a.cleared_at IS NULL AND bin.bin_id = a.bin_id
                   AND (a.raised_at <= :raisedBy
                        OR coalesce(bin.emptied_at, '-infinity') < a.emptied_at
@@ -55,7 +55,7 @@ public class StuckSensors {
         jdbc.sql("""
                 INSERT INTO stuck_alarm (alarm_id, bin_id, emptied_at, raised_at)
                 SELECT gen_random_uuid(), bin.bin_id, bin.emptied_at, :now
-                FROM bin_state s JOIN bin USING (bin_id)
+                FROM bin_state s JOIN recycling_bin bin USING (bin_id)
                     JOIN device d ON d.bin_id = s.bin_id AND d.retired_at IS NULL
                     LEFT JOIN sensor_network n USING (network_id)
                     CROSS JOIN LATERAL (

@@ -50,7 +50,7 @@ class DayRecords {
                     c.weekdays, c.every_weeks, c.week, c.next_visit::text AS next_visit,
                     coalesce(b.schedule, m.schedule) IS NOT NULL
                         OR EXISTS (SELECT FROM device d WHERE d.bin_id = b.bin_id AND d.retired_at IS NULL) AS covered
-                FROM bin b JOIN recycling_point p USING (point_id) JOIN material m ON m.code = b.material_code
+                FROM recycling_bin b JOIN recycling_point p USING (point_id) JOIN material m ON m.code = b.material_code
                     LEFT JOIN bin_calendar c ON c.bin_id = b.bin_id
                 WHERE b.removed_at IS NULL AND p.retired_at IS NULL
                 """)
@@ -77,7 +77,8 @@ class DayRecords {
     List<DayBin> listDayBins(CityDay today, Instant now) {
         return jdbc.sql("""
                 SELECT * FROM (
-                    SELECT DISTINCT ON (b.bin_id) b.bin_id, j.point_id, b.material_code, jb.cause, j.raised_at, j.urgency,
+                    SELECT DISTINCT ON (b.bin_id) b.bin_id, j.point_id, b.material_code, j.raised_at, j.urgency,
+                        coalesce(jb.main_cause, jb.cause) AS cause,
                         CASE WHEN j.state = 'collected' THEN 'emptied'
                              WHEN s.stop_id IS NOT NULL THEN 'on_route'
                              WHEN j.unplanned <> 'awaits_unloading' AND j.not_before <= :now THEN 'unplanned'
@@ -87,13 +88,14 @@ class DayRecords {
                         CASE WHEN j.state = 'open' AND j.not_before > :now THEN j.not_before END AS retry_at,
                         coalesce(s.crew_id, l.crew_id) AS crew_id,
                         coalesce(j.ended_at, s.planned_at, l.expected_at) AS visit_at
-                    FROM collection_job j
+                    FROM recycling_job j
                         JOIN collection_job_bin jb ON jb.job_id = j.job_id
-                        JOIN bin b ON b.bin_id = jb.bin_id
+                        JOIN recycling_bin b ON b.bin_id = jb.bin_id
                         LEFT JOIN stop s ON s.job_id = j.job_id AND s.state IN ('planned', 'arrived')
                         LEFT JOIN later_job l ON l.job_id = j.job_id AND j.state = 'open'
                         LEFT JOIN bin_calendar c ON c.bin_id = b.bin_id
-                        LEFT JOIN bin_state f ON f.bin_id = b.bin_id AND jb.cause IN ('full', 'soon_full')
+                        LEFT JOIN bin_state f ON f.bin_id = b.bin_id
+                            AND coalesce(jb.main_cause, jb.cause) IN ('full', 'soon_full')
                     WHERE j.state = 'open' OR (j.state = 'collected' AND j.ended_at >= :dayStart)
                     ORDER BY b.bin_id, j.ended_at DESC NULLS FIRST) AS bins
                 ORDER BY urgency DESC, visit_at, bin_id
@@ -127,7 +129,7 @@ class DayRecords {
     /// Returns the weight that the crews have taken from points today.
     long emptiedGrams(CityDay today) {
         return jdbc.sql("""
-                SELECT coalesce(sum(s.grams), 0)::bigint FROM stop s JOIN collection_job j USING (job_id)
+                SELECT coalesce(sum(s.grams), 0)::bigint FROM stop s JOIN recycling_job j USING (job_id)
                 WHERE s.crew_id = ANY (ARRAY(SELECT crew_id FROM crew)) AND s.day >= :yesterday
                   AND s.finished_at >= :dayStart AND j.point_id IS NOT NULL
                 """)
@@ -150,7 +152,7 @@ class DayRecords {
 
     List<UnplannedPickup> listUnplannedPickups() {
         return jdbc.sql("""
-                SELECT pickup_id, unplanned, raised_at FROM collection_job
+                SELECT pickup_id, unplanned, raised_at FROM recycling_job
                 WHERE state = 'open' AND pickup_id IS NOT NULL AND unplanned <> 'awaits_unloading'
                 ORDER BY raised_at, job_id
                 """)

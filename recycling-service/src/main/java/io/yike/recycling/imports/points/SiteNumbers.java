@@ -97,7 +97,7 @@ class SiteNumbers {
 
     /// Returns the codes of the materials that have bins.
     Set<String> listMaterialsInUse() {
-        return Set.copyOf(jdbc.sql("SELECT DISTINCT material_code FROM bin WHERE removed_at IS NULL")
+        return Set.copyOf(jdbc.sql("SELECT DISTINCT material_code FROM recycling_bin WHERE removed_at IS NULL")
                 .query(Row.to(row -> row.text("material_code")))
                 .list());
     }
