@@ -18,14 +18,17 @@ import io.yike.contracts.recycling.model.StandingJson;
 import io.yike.contracts.recycling.model.WishedItemJson;
 import io.yike.demo.city.SharedFacilities;
 import io.yike.demo.city.SharedFacilities.Resident;
+import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.district.SeededRandom;
 import io.yike.demo.city.samples.SampleBookings;
 import io.yike.demo.city.setup.CrewSetup;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +42,12 @@ import tools.jackson.databind.JsonNode;
 public final class ChargedFees {
 
     private static final int RESIDENTS = 2;
-    private static final Duration BEGINS_IN = Duration.ofHours(3);
-    private static final Duration LASTS = Duration.ofHours(2);
+    private static final Duration BOOKING_LASTS = Duration.ofHours(2);
+    private static final Duration SLOT_BEGINS_IN = Duration.ofHours(3);
+
+    /// Longer than any break between two shifts of the crews, so that a crew works in the slot at whatever hour.
+    private static final Duration SLOT_LASTS = Duration.ofHours(12);
+
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration PAID_WITHIN = Duration.ofMinutes(1);
 
@@ -63,7 +70,8 @@ public final class ChargedFees {
 
     /// Returns the ids of new pickups with a captured fee.
     public List<UUID> createPickups() {
-        UUID slotId = crews.openSlot(label + "-slot", start().toInstant(), LASTS);
+        Instant start = town.clock().instant().plus(SLOT_BEGINS_IN).truncatedTo(ChronoUnit.MINUTES);
+        UUID slotId = crews.openSlot(label + "-slot", start, SLOT_LASTS);
         return residents().map(resident -> chargePickup(resident, slotId)).toList();
     }
 
@@ -73,13 +81,18 @@ public final class ChargedFees {
                 .secondName("Rehearsal room")
                 .pricing(new PricingJson()
                         .perBooking(new PriceJson(2_000L, "CNY"))
-                        .addRefundsItem(new RefundTierJson(24, 100)));
+                        .addRefundsItem(new RefundTierJson(48, 100)));
         UUID roomId = town.operator()
                 .post("/v1/facilities/" + facilities.houseId() + "/resources", key + "-room", room, ResourceJson.class)
                 .get()
                 .getResourceId();
-        OffsetDateTime start = start();
-        var wish = new NewBookingJson(start, start.plus(LASTS), List.of(new NewLineJson(roomId)));
+        // The house is open at noon on every day, and tomorrow's noon is too near for the refund.
+        OffsetDateTime start = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE)
+                .plusDays(1)
+                .atTime(LocalTime.NOON)
+                .atZone(StoreRequests.ZONE)
+                .toOffsetDateTime();
+        var wish = new NewBookingJson(start, start.plus(BOOKING_LASTS), List.of(new NewLineJson(roomId)));
         UUID id = resident.app()
                 .post("/v1/bookings", key + "-booking", wish, BookingJson.class)
                 .get()
@@ -147,13 +160,5 @@ public final class ChargedFees {
 
     private Stream<Resident> residents() {
         return facilities.residents().stream().limit(RESIDENTS);
-    }
-
-    private OffsetDateTime start() {
-        return town.clock()
-                .instant()
-                .plus(BEGINS_IN)
-                .truncatedTo(ChronoUnit.HOURS)
-                .atOffset(ZoneOffset.UTC);
     }
 }
