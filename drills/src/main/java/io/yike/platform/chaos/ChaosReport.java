@@ -20,6 +20,7 @@ import java.util.Locale;
 /// @param orders how many orders the database has
 /// @param ended how many of them reached a final state
 /// @param longestRecovery the longest time from a part's death until it was healthy again
+/// @param withoutRows the invariants that should have had rows to check, and had none
 public record ChaosReport(
         int faults,
         int kills,
@@ -34,7 +35,8 @@ public record ChaosReport(
         Duration longestRecovery,
         String slowest,
         Confirmed confirmed,
-        List<Invariant> invariants) {
+        List<Invariant> invariants,
+        List<String> withoutRows) {
 
     /// The percentage of the placed orders that must reach a final state.
     static final double MIN_ENDED_PERCENT = 95;
@@ -56,14 +58,15 @@ public record ChaosReport(
     public ChaosReport {
         stillDown = List.copyOf(stillDown);
         invariants = List.copyOf(invariants);
+        withoutRows = List.copyOf(withoutRows);
     }
 
-    /// Whether every invariant held, every part recovered, and enough orders were confirmed and ended.
+    /// Whether every invariant held on real rows, every part recovered, and enough orders were confirmed and ended.
     public boolean passed() {
         return exitCode() == Yike.OK;
     }
 
-    /// Only a lack of confirmed orders is retryable. An order that has not ended may be stuck for ever.
+    /// Only a lack of confirmed orders or of rows is retryable. An order that has not ended may be stuck for ever.
     int exitCode() {
         boolean isUnharmed = invariants.stream().allMatch(Invariant::held)
                 && stillDown.isEmpty()
@@ -72,7 +75,7 @@ public record ChaosReport(
         if (!isUnharmed) {
             return Yike.FAILED;
         }
-        return confirmed.isEnough() ? Yike.OK : Yike.RETRYABLE;
+        return confirmed.isEnough() && withoutRows.isEmpty() ? Yike.OK : Yike.RETRYABLE;
     }
 
     public double percentEnded() {
@@ -117,6 +120,7 @@ public record ChaosReport(
         if (!stillDown.isEmpty()) {
             lines.add("did not recover: " + String.join(", ", stillDown));
         }
+        withoutRows.forEach(statement -> lines.add("nothing to check: " + statement));
         lines.add(passed() ? "everything held" : "NOT everything held");
         return lines;
     }

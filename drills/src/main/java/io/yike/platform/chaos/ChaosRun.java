@@ -23,6 +23,7 @@ import io.yike.platform.check.CouponRules;
 import io.yike.platform.check.SimulatorClient;
 import io.yike.platform.history.History;
 import io.yike.platform.history.HistoryRecorder;
+import io.yike.platform.history.Patience;
 import io.yike.platform.history.RunCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -123,11 +124,12 @@ public final class ChaosRun {
         var addresses = direct.withGateways(links.proxiedGateways(gateways, instances("gateway", gateways.size())));
         try (var history = History.begin(data.of("chaos").resolve("history.jsonl"))) {
             var recorder = new HistoryRecorder(history, clock, confirmations::add);
-            try (var city = new SyntheticCity(addresses, options.seed(), clock, recorder)) {
+            try (var patience = new Patience(recorder, clock);
+                    var city = new SyntheticCity(addresses, options.seed(), clock, patience)) {
                 lines.accept("city: " + city.load());
                 city.open();
                 city.stockUp();
-                return runWithFaults(addresses, city, history, recorder);
+                return runWithFaults(addresses, city, history, recorder, patience);
             }
         } catch (SQLException failure) {
             throw new IOException("the databases cannot be read: " + failure.getMessage(), failure);
@@ -142,7 +144,7 @@ public final class ChaosRun {
     }
 
     private ChaosReport runWithFaults(
-            StackAddresses addresses, SyntheticCity city, History history, HistoryRecorder recorder)
+            StackAddresses addresses, SyntheticCity city, History history, HistoryRecorder recorder, Patience patience)
             throws IOException, SQLException {
         var check = RunCheck.begin(addresses, providerKey(), clock);
         var targets = targets(addresses);
@@ -161,8 +163,9 @@ public final class ChaosRun {
         SustainableRate.warning(processors, options, plan.kills()).ifPresent(lines);
         double rate = SustainableRate.rate(processors, options, plan.kills());
         var injector = new FaultInjector(stack, links, recoveries, history, confirmations, clock, lines);
+        patience.watch(injector::isEveryPartHealthy);
         try (var duplicator = EventDuplicator.listen(stack.amqp(), history, options.seed(), clock);
-                var connection = new Connection(addresses.gateways(), clock, recorder);
+                var connection = new Connection(addresses.gateways(), clock, patience);
                 var refunding = Executors.newVirtualThreadPerTaskExecutor()) {
             var wallets = new SimulatorClient(addresses.paymentProvider(), providerKey());
             wallets.startFaults(options.seed());
@@ -221,6 +224,7 @@ public final class ChaosRun {
             var result = check.finish(addresses, data.of("chaos").resolve("history.jsonl"));
             invariants.addAll(result.invariants());
             invariants.add(injector.ordersAcceptedDuringOutages());
+            invariants.add(patience.check());
             invariants.sort(Comparator.comparingInt(Invariant::number));
             return new ChaosReport(
                     injector.faults(),
@@ -241,7 +245,8 @@ public final class ChaosRun {
                             options.requiredOrders(rate),
                             options.isPaced(),
                             confirmations.longestSilence()),
-                    invariants);
+                    invariants,
+                    RequiredRows.missingIn(invariants));
         }
     }
 

@@ -55,6 +55,7 @@ final class FaultInjector {
     private final AtomicInteger killsBeforeAcknowledgement = new AtomicInteger();
     private final List<String> stalls = new ArrayList<>();
     private final AtomicInteger outages = new AtomicInteger();
+    private final AtomicInteger brokenLinks = new AtomicInteger();
 
     FaultInjector(
             LocalStack stack,
@@ -105,6 +106,11 @@ final class FaultInjector {
     /// Injects no further fault, and ends those in progress.
     void stop() {
         waits.cancel();
+    }
+
+    /// Whether every part runs, and no connection is being broken.
+    boolean isEveryPartHealthy() {
+        return brokenLinks.get() == 0 && recoveries.stillDown().isEmpty();
     }
 
     int kills() {
@@ -215,7 +221,7 @@ final class FaultInjector {
             case BLACK_HOLE -> link.proxy().hold();
             case REFUSED -> link.proxy().cut();
         }
-        waits.wait(lasting);
+        keepBroken(lasting);
         link.proxy().open();
     }
 
@@ -227,7 +233,7 @@ final class FaultInjector {
         if (emptied) {
             stack.emptyRedis();
         }
-        waits.wait(lasting);
+        keepBroken(lasting);
         links.to(engine).forEach(link -> link.proxy().open());
         note(engine + " is available again");
         if (lasting.compareTo(SHORTEST_CHECKED_OUTAGE) >= 0 && couldOrder && canOrder()) {
@@ -239,6 +245,12 @@ final class FaultInjector {
                 }
             }
         }
+    }
+
+    private void keepBroken(Duration lasting) {
+        brokenLinks.incrementAndGet();
+        waits.wait(lasting);
+        brokenLinks.decrementAndGet();
     }
 
     /// Whether all parts that accepting an order needs are up.

@@ -21,6 +21,9 @@ record FaultPlan(List<Planned> faults) {
     private static final Duration LONG_RUN = Duration.ofMinutes(4);
     private static final Duration LONGEST_WITHOUT_BROKER = Duration.ofMinutes(2);
 
+    /// The services that take, route and deliver an order, in the order in which the first round kills them.
+    private static final List<String> MAIN_JOB = List.of("order-service", "store-service", "dispatch-service");
+
     /// The positions of the outages in the first round. They come early, so that their backlog is processed in the run.
     private static final int BROKER_OUTAGE_POSITION = 1;
 
@@ -73,7 +76,8 @@ record FaultPlan(List<Planned> faults) {
     }
 
     /// One round of a paced run: a kill of each service and engine, in random order. order-service is killed a second
-    /// time, during a refund or a payment. Every third round stops the engines normally. The first has the outages.
+    /// time, during a refund or a payment. Every third round stops the engines normally. The first has the outages,
+    /// and begins with the services of the main job, because a slow machine may not finish it.
     static List<Fault> round(ChaosRun.Options options, Targets targets, int number) {
         var random = SeededRandom.of(options.seed(), "round " + number);
         var retired = retired(options.seed(), targets).orElse("");
@@ -91,10 +95,23 @@ record FaultPlan(List<Planned> faults) {
         }
         var faults = new ArrayList<>(random.sample(kills.size(), kills));
         if (number == 0) {
+            faults.sort(Comparator.comparingInt(FaultPlan::placeInFirstRound));
             faults.add(BROKER_OUTAGE_POSITION, brokerOutageOf(options.time()));
             faults.add(REDIS_OUTAGE_POSITION, redisOutageOf(options.time()));
         }
         return faults;
+    }
+
+    /// Ranks the main job's kills first, then the kill that waits for a wallet, and then all others alike.
+    private static int placeInFirstRound(Fault fault) {
+        if (fault instanceof Fault.Kill(var part, var moment)) {
+            for (int place = 0; place < MAIN_JOB.size(); place++) {
+                if (part.startsWith(MAIN_JOB.get(place))) {
+                    return moment == Moment.REFUNDED ? MAIN_JOB.size() : place;
+                }
+            }
+        }
+        return Integer.MAX_VALUE;
     }
 
     /// How many processes are killed without warning at a fixed time.

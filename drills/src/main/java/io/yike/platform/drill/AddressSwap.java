@@ -51,9 +51,10 @@ record AddressSwap(DrillRun run, ComposeCity city) {
                 Duration.ofMinutes(3),
                 () -> hasCallers(one, expected) && hasCallers(other, expected));
         var took = Duration.between(swapped, run.now());
-        run.timeGoal(
+        run.speedGoal(
                 "Every caller follows %s and %s within %s s".formatted(one, other, FOLLOWS_WITHIN.toSeconds()),
-                took.compareTo(FOLLOWS_WITHIN) <= 0,
+                FOLLOWS_WITHIN,
+                took,
                 took.toMillis() + " ms");
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +23,7 @@ final class AllDrills implements Callable<Integer> {
     @Option(
             names = "--only",
             paramLabel = "VARIANT",
-            description = "Runs only this row of the table, such as 'upgrade --release 0.4.0'. May be repeated.")
+            description = "Runs only this row of the table, such as 'postgres-failover --frozen'. May be repeated.")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -40,28 +41,30 @@ final class AllDrills implements Callable<Integer> {
         return new DrillRunner(options).runAll(selected());
     }
 
-    /// The variants that `--only` names, or all of them. `--release 4` is short for `--release 0.4.0`.
+    /// The variants that `--only` names, or the usual ones. `--release 4` is short for `--release 0.4.0`.
     Map<String, Drill> selected() {
         var rows = only.stream()
                 .map(row -> row.replaceFirst("--release (\\d)$", "--release 0.$1.0"))
                 .toList();
-        var variants = variants();
+        var variants = variants(Drill::variants);
+        if (rows.isEmpty()) {
+            return variants;
+        }
+        variants.putAll(variants(Drill::variantsOnRequest));
         if (!variants.keySet().containsAll(rows)) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--only must be one of: " + String.join(", ", variants.keySet()));
         }
-        if (!rows.isEmpty()) {
-            variants.keySet().retainAll(rows);
-        }
+        variants.keySet().retainAll(rows);
         return variants;
     }
 
-    /// Every variant of every drill, by its command line.
-    static Map<String, Drill> variants() {
+    /// Some variants of every drill, by their command line.
+    private static Map<String, Drill> variants(Function<Drill, List<String>> optionsOf) {
         var variants = new LinkedHashMap<String, Drill>();
         new CommandLine(new DrillCommand()).getSubcommands().forEach((name, command) -> {
             if (command.getCommandSpec().userObject() instanceof Drill drill) {
-                for (var options : drill.variants()) {
+                for (var options : optionsOf.apply(drill)) {
                     var line = (name + " " + options).strip();
                     var parsed = new CommandLine(new DrillCommand()).parseArgs(line.split(" +", -1));
                     variants.put(line, (Drill) parsed.subcommand().commandSpec().userObject());

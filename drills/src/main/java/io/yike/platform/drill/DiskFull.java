@@ -87,12 +87,14 @@ final class DiskFull extends Drill {
             execute(superuser, SWITCH_WAL);
             execute(superuser, "CHECKPOINT");
         }
+        run.setHiddenFault(true);
         disk.fill();
         run.note("PostgreSQL's disk is full");
         var refusal = awaitRefusal(run, disk, quote(run), FULL);
         run.goal("A write gets a 503 that names the full disk", is503WithCause(refusal, FULL), describe(refusal));
         run.sleep(FULL_FOR);
         disk.free();
+        run.setHiddenFault(false);
         run.note("space is free again");
         run.awaitOrders(ORDERS);
         run.goal(
@@ -106,6 +108,7 @@ final class DiskFull extends Drill {
         // Connects before filling the disk, because a new connection may then fail with "could not write init
         // file".
         try (var superuser = superuser(run)) {
+            run.setHiddenFault(true);
             disk.fill();
             run.await("PostgreSQL has no room for its WAL", WITHIN, () -> {
                 try {
@@ -126,6 +129,7 @@ final class DiskFull extends Drill {
             run.goal("A token request succeeds or gets a 503", isUsable, describe(token));
         }
         disk.free();
+        run.setHiddenFault(false);
         run.note("space is free again; the supervisor restarts PostgreSQL");
         run.awaitOrders(ORDERS);
     }

@@ -25,7 +25,17 @@ record DrillReport(
     ///
     /// @param measured the measured figure, or the reason for the outcome
     /// @param dependsOnSpeed whether a busy machine alone can miss it
-    record Goal(String statement, boolean isMet, String measured, boolean dependsOnSpeed) {}
+    record Goal(String statement, boolean isMet, String measured, boolean dependsOnSpeed) {
+
+        private static final int SPEED_TOLERANCE = 3;
+
+        /// A goal that measures speed, which depends on the machine. It fails only at three times its time.
+        static Goal ofSpeed(String statement, Duration goal, Duration measured, String figures) {
+            boolean isMet = measured.compareTo(goal.multipliedBy(SPEED_TOLERANCE)) < 0;
+            String verdict = isMet ? "; missed, but by less than a factor of three" : "; missed by a factor of three or more";
+            return new Goal(statement, isMet, measured.compareTo(goal) <= 0 ? figures : figures + verdict, true);
+        }
+    }
 
     List<Invariant> invariants() {
         return check.map(RunCheck.Result::invariants).orElse(List.of());

@@ -21,6 +21,7 @@ import io.yike.platform.drill.DrillReport.Goal;
 import io.yike.platform.history.Entry;
 import io.yike.platform.history.History;
 import io.yike.platform.history.HistoryRecorder;
+import io.yike.platform.history.Patience;
 import io.yike.platform.history.Rewind;
 import io.yike.platform.history.RunCheck;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -63,9 +65,10 @@ final class DrillRun {
     private final List<Goal> goals = new CopyOnWriteArrayList<>();
     private final DrillProcesses processes;
     private final History history;
+    private final Patience patience;
     private final Traffic traffic;
     private @Nullable LocalStack stack;
-    private @Nullable StackAddresses addresses;
+    private volatile @Nullable StackAddresses addresses;
     private @Nullable Clients clients;
     private @Nullable RunCheck check;
     private RunCheck.@Nullable Result result;
@@ -73,6 +76,7 @@ final class DrillRun {
     private UnaryOperator<StackAddresses> editedAddresses = UnaryOperator.identity();
     private @Nullable Path earlierRelease;
     private volatile boolean isLoading;
+    private volatile boolean hasHiddenFault;
     private boolean isStopped;
 
     DrillRun(DataFolder data, DrillOptions options, Narrator narrator) throws IOException {
@@ -81,7 +85,8 @@ final class DrillRun {
         this.narrator = narrator;
         this.processes = new DrillProcesses(data, narrator);
         this.history = History.begin(historyFile(data));
-        this.traffic = new Traffic(new HistoryRecorder(history, clock), clock);
+        this.patience = new Patience(new HistoryRecorder(history, clock), clock);
+        this.traffic = new Traffic(patience, clock);
         cleanUps.push(history);
     }
 
@@ -120,6 +125,10 @@ final class DrillRun {
     void attach(StackAddresses platform, Supplier<AmqpAddress> broker, String providerKey)
             throws IOException, SQLException {
         addresses = editedAddresses.apply(platform);
+        var health = new GatewayHealth();
+        afterStop(health);
+        afterStop(patience);
+        patience.watch(() -> !hasHiddenFault && health.isUp(addresses().gateways()));
         openCity();
         started(clients).stockUp();
         check = RunCheck.begin(addresses(), providerKey, clock);
@@ -174,20 +183,30 @@ final class DrillRun {
         load.join();
     }
 
-    /// Waits until so many further orders are acknowledged.
+    /// Declares a fault that `/health` does not show. While it lasts, the clients' waiting time does not count.
+    void setHiddenFault(boolean isPresent) {
+        hasHiddenFault = isPresent;
+    }
+
+    /// Waits until so many further orders are acknowledged. Only the time in which every part is healthy counts.
     void awaitOrders(int count) throws Exception {
         int target = traffic.acknowledged() + count;
         await(
                 count + " further orders are acknowledged",
                 ORDERS_WITHIN.plusSeconds(Math.round(count / options.rate())),
+                patience::healthyTime,
                 () -> traffic.acknowledged() >= target);
     }
 
     /// Polls a condition, and aborts the drill if it does not hold in time.
     void await(String what, Duration within, Callable<Boolean> condition) throws Exception {
-        var until = now().plus(within);
+        await(what, within, clock, condition);
+    }
+
+    private void await(String what, Duration within, InstantSource time, Callable<Boolean> condition) throws Exception {
+        var until = time.instant().plus(within);
         while (!condition.call()) {
-            if (now().isAfter(until)) {
+            if (time.instant().isAfter(until)) {
                 throw new IOException("timed out after %d s waiting until %s".formatted(within.toSeconds(), what));
             }
             sleep(POLL);
@@ -216,6 +235,11 @@ final class DrillRun {
         goals.add(new Goal(statement, isMet, measured, true));
     }
 
+    /// Records a goal that measures speed.
+    void speedGoal(String statement, Duration goal, Duration measured, String figures) {
+        goals.add(Goal.ofSpeed(statement, goal, measured, figures));
+    }
+
     /// Records why the drill ended early. Only a failure of the platform's first start may be retried.
     void recordAbort(Exception cause) {
         boolean isFirstStart = cause instanceof StartFailed && addresses == null;
@@ -224,9 +248,9 @@ final class DrillRun {
 
     /// Records the goal that a condition comes to hold, and how long after `since` it did.
     void awaitGoal(String statement, Instant since, Callable<Boolean> condition) throws Exception {
-        var until = now().plus(ORDERS_WITHIN);
+        var until = patience.healthyTime().plus(ORDERS_WITHIN);
         boolean isMet = condition.call();
-        while (!isMet && now().isBefore(until)) {
+        while (!isMet && patience.healthyTime().isBefore(until)) {
             sleep(Duration.ofSeconds(1));
             isMet = condition.call();
         }
@@ -274,7 +298,7 @@ final class DrillRun {
         narrator.note(started(check).drain(addresses(), drainsWithin, running));
         traffic.close();
         started(clients).close();
-        result = started(check).finish(addresses(), historyFile(data));
+        result = started(check).finish(addresses(), historyFile(data)).with(patience.check());
     }
 
     /// Makes the checks read another PostgreSQL server, given as `host:port`.

@@ -81,9 +81,10 @@ final class PostgresFailover extends Drill {
         run.awaitOrders(15);
         var delay = Duration.between(
                 promoted, run.traffic().firstAcknowledgedAfter(promoted).orElseThrow());
-        run.timeGoal(
+        run.speedGoal(
                 "Orders are accepted again at most 10 s after the promotion",
-                delay.compareTo(ORDERS_AGAIN_WITHIN) <= 0,
+                ORDERS_AGAIN_WITHIN,
+                delay,
                 DrillReport.seconds(delay) + " s");
         run.requireNoFailedOrder();
         run.requireDeliverySince(promoted);

@@ -89,8 +89,8 @@ final class RollingUpgrade extends Drill {
     private long droppedEventCount;
 
     @Override
-    List<String> variants() {
-        return List.of("", "--release 0.6.0", "--release 0.5.0", "--release 0.4.0", "--release 0.3.0");
+    List<String> variantsOnRequest() {
+        return List.of("--release 0.6.0", "--release 0.5.0", "--release 0.4.0", "--release 0.3.0");
     }
 
     @Override

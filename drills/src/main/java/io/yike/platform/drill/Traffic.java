@@ -82,6 +82,11 @@ final class Traffic implements RequestObserver {
         }
     }
 
+    @Override
+    public Duration downtime() {
+        return next.downtime();
+    }
+
     synchronized int acknowledged() {
         return acknowledged.size();
     }

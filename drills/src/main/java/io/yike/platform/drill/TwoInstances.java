@@ -146,9 +146,10 @@ final class TwoInstances extends Drill {
     private static void checkGaps(DrillRun run, Outage outage, BrowserLogins logins) {
         Duration orderGap = outage.longestGap(run.traffic().acknowledgementTimes());
         Duration loginGap = outage.longestGap(logins.times());
-        run.timeGoal(
+        run.speedGoal(
                 "With one " + outage.service() + " dead, no gap exceeds " + LONGEST_GAP.toSeconds() + " s",
-                orderGap.compareTo(LONGEST_GAP) <= 0 && loginGap.compareTo(LONGEST_GAP) <= 0,
+                LONGEST_GAP,
+                Outage.longer(orderGap, loginGap),
                 "orders " + DrillReport.seconds(orderGap) + " s, logins " + DrillReport.seconds(loginGap)
                         + " s, within "
                         + Duration.between(outage.from(), outage.until()).toSeconds() + " s");

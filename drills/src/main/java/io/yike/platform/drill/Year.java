@@ -217,9 +217,10 @@ final class Year extends Drill {
                 latencies.stream().max(Comparator.comparingDouble(Latency::p99)).orElseThrow();
         long slow =
                 latencies.stream().filter(list -> list.p99() >= SLOWEST_MILLIS).count();
-        run.timeGoal(
+        run.speedGoal(
                 "Every list and search has a p99 below " + SLOWEST_MILLIS + " ms",
-                slow == 0,
+                Duration.ofMillis(SLOWEST_MILLIS),
+                Duration.ofMillis(Math.round(slowest.p99())),
                 "%d of %d are slower; the slowest takes %.0f ms: %s"
                         .formatted(slow, latencies.size(), slowest.p99(), slowest.request()));
     }

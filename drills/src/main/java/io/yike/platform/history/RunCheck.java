@@ -48,7 +48,16 @@ public final class RunCheck {
     /// @param orders the number of orders stored during the run
     /// @param ended how many of them reached a final state
     /// @param lost the number of orders that were acknowledged to a client and are not stored
-    public record Result(List<Invariant> invariants, int orders, int ended, int lost) {}
+    public record Result(List<Invariant> invariants, int orders, int ended, int lost) {
+
+        /// Returns this result with a further invariant.
+        public Result with(Invariant further) {
+            var all = new ArrayList<>(invariants);
+            all.add(further);
+            all.sort(Comparator.comparingInt(Invariant::number));
+            return new Result(List.copyOf(all), orders, ended, lost);
+        }
+    }
 
     private RunCheck(Set<String> ordersBefore, StockSnapshot stock, String providerKey, Clock clock) {
         this.ordersBefore = ordersBefore;

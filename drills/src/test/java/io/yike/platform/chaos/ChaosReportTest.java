@@ -83,6 +83,23 @@ class ChaosReportTest {
     }
 
     @Test
+    void failsWhenARequiredInvariantHadNoRows() {
+        var invariants = RequiredRows.STATEMENTS.stream()
+                .filter(statement -> !statement.equals("No round is oversold"))
+                .map(statement -> new Invariant(
+                        1, Harm.LOST, statement, statement.equals("No coupon is spent twice") ? 0 : 1, List.of()))
+                .toList();
+
+        var report = report(
+                100, 100, List.of(), held(), new Confirmed(9, 9, 1, true, SILENCE), RequiredRows.missingIn(invariants));
+
+        assertThat(report.exitCode()).isEqualTo(Yike.RETRYABLE);
+        assertThat(report.summary())
+                .filteredOn(line -> line.startsWith("nothing to check"))
+                .containsExactly("nothing to check: No round is oversold", "nothing to check: No coupon is spent twice");
+    }
+
+    @Test
     void failsWithoutAnyOrder() {
         assertThat(report(0, 0, List.of(), held()).passed()).isFalse();
     }
@@ -93,6 +110,16 @@ class ChaosReportTest {
 
     private static ChaosReport report(
             int orders, int ended, List<String> stillDown, Invariant invariant, Confirmed confirmed) {
+        return report(orders, ended, stillDown, invariant, confirmed, List.of());
+    }
+
+    private static ChaosReport report(
+            int orders,
+            int ended,
+            List<String> stillDown,
+            Invariant invariant,
+            Confirmed confirmed,
+            List<String> withoutRows) {
         return new ChaosReport(
                 20,
                 8,
@@ -107,7 +134,8 @@ class ChaosReportTest {
                 Duration.ofMillis(8_400),
                 "postgresql",
                 confirmed,
-                List.of(invariant));
+                List.of(invariant),
+                withoutRows);
     }
 
     private static Invariant held() {

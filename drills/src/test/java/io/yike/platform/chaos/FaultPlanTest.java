@@ -41,6 +41,13 @@ class FaultPlanTest {
                         "rabbitmq");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void killsTheServicesOfTheMainJobFirst(long seed) {
+        assertThat(killed(FaultPlan.round(options(seed, LONG), targets(2), 0)))
+                .startsWith("order-service", "store-service", "dispatch-service", "order-service");
+    }
+
     @Test
     void givesOnlyConnectionFaultsATimeInAPacedRun() {
         assertThat(FaultPlan.of(options(1, Duration.ofMinutes(2)), targets(1)).faults())

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -69,7 +70,7 @@ class DrillCommandTest {
 
     @Test
     void parsesEachVariantIntoItsOwnDrill() {
-        var variants = AllDrills.variants();
+        var variants = new AllDrills().selected();
 
         assertThat(variants).containsKeys("postgres-failover", "postgres-failover --frozen", "broker-node", "serve");
         assertThat(variants.entrySet())
@@ -88,14 +89,45 @@ class DrillCommandTest {
     }
 
     @Test
-    void theReleaseRunHasEveryVariant() throws IOException {
-        var named = Files.readAllLines(Path.of("../.ci/steps")).stream()
-                .filter(line -> line.contains(" drills '"))
-                .flatMap(line -> Pattern.compile("'([^']+)'").matcher(line).results())
-                .map(match -> match.group(1));
+    void allUpgradesOnlyFromThePreviousRelease() {
+        assertThat(new AllDrills().selected().keySet())
+                .filteredOn(variant -> variant.startsWith("upgrade"))
+                .containsExactly("upgrade");
+    }
 
-        assertThat(named)
-                .containsExactlyInAnyOrderElementsOf(AllDrills.variants().keySet());
+    @Test
+    void theManualSaysWhenToRunEachDrill() throws IOException {
+        var drills = new HashSet<>(
+                new CommandLine(new DrillCommand()).getSubcommands().keySet());
+        drills.removeAll(Set.of("all", "serve", "upgrade"));
+
+        assertThat(quotedInColumn(2)).containsAll(drills);
+        assertThat(whenToRun()).contains("`serve`", "`upgrade`");
+    }
+
+    @Test
+    void everyPathThatADrillGuardsExists() throws IOException {
+        assertThat(quotedInColumn(3))
+                .isNotEmpty()
+                .allSatisfy(path -> assertThat(Path.of("..", path)).exists());
+    }
+
+    private static String whenToRun() throws IOException {
+        var page = Files.readString(Path.of("../docs/develop/drills.md"));
+        int start = page.indexOf("## When to run a drill");
+        return page.substring(start, page.indexOf("\n## ", start));
+    }
+
+    /// Lists what one column of the manual's table has in backticks. The first column is 1.
+    private static List<String> quotedInColumn(int column) throws IOException {
+        return whenToRun()
+                .lines()
+                .filter(line -> line.startsWith("| `"))
+                .flatMap(line -> Pattern.compile("`([^`]+)`")
+                        .matcher(line.split("\\|", -1)[column])
+                        .results())
+                .map(match -> String.valueOf(match.group(1)))
+                .toList();
     }
 
     @ParameterizedTest

@@ -20,6 +20,19 @@ class DrillReportTest {
     private static final Goal TOO_SLOW = new Goal("time", false, "", true);
 
     @Test
+    void aGoalOfSpeedPrintsItsFigureAndFailsAtThreeTimesTheGoal() {
+        var goal = Duration.ofSeconds(10);
+
+        assertThat(Goal.ofSpeed("Quick", goal, goal, "10 s"))
+                .isEqualTo(new Goal("Quick", true, "10 s", true));
+        assertThat(Goal.ofSpeed("Quick", goal, Duration.ofSeconds(29), "29 s"))
+                .isEqualTo(new Goal("Quick", true, "29 s; missed, but by less than a factor of three", true));
+        assertThat(Goal.ofSpeed("Quick", goal, Duration.ofSeconds(30), "30 s")
+                        .isMet())
+                .isFalse();
+    }
+
+    @Test
     void passesOnlyWithOrdersAndWithoutAnyFailure() {
         assertThat(report(5, check(0), MET, false).passed()).isTrue();
 

@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 /// An API client with its own credentials, such as the points of sale of a chain.
 ///
 /// Every request can be retried: one that creates something carries an idempotency key, and the others are idempotent
-/// anyway. After a lost response, 429, 502, 503 or 504, the client retries for up to [#GIVE_UP_AFTER].
+/// anyway. After a lost response, 429, 502, 503 or 504, the client retries for up to [#GIVE_UP_AFTER], not
+/// counting the [RequestObserver#downtime()].
 public final class ApiClient {
 
     private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(3);
@@ -177,7 +178,7 @@ public final class ApiClient {
     }
 
     private <T> ApiResult<T> exchange(Call call, Class<T> type) {
-        var giveUpAt = connection.clock().instant().plus(GIVE_UP_AFTER);
+        var giveUpAt = healthyTime().plus(GIVE_UP_AFTER);
         String last = "";
         for (int attempt = 0; connection.waits().isActive(); attempt++) {
             Duration wait = backOff(attempt);
@@ -193,13 +194,17 @@ public final class ApiClient {
                 last = broken.toString();
             }
             connection.countRetry();
-            if (connection.clock().instant().plus(wait).isAfter(giveUpAt)) {
+            if (healthyTime().plus(wait).isAfter(giveUpAt)) {
                 connection.observer().gaveUp(call.path(), last);
                 throw new ApiException("gave up after " + GIVE_UP_AFTER.toSeconds() + " s: " + last);
             }
             connection.waits().wait(wait);
         }
         throw new ApiException("the city is closing");
+    }
+
+    private Instant healthyTime() {
+        return connection.clock().instant().minus(connection.observer().downtime());
     }
 
     private <T> HttpResponse<T> send(Call call, BodyHandler<T> handler) throws IOException {

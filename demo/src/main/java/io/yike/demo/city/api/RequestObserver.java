@@ -1,6 +1,7 @@
 package io.yike.demo.city.api;
 
 import java.io.IOException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Observes every request that a client sends, and its outcome.
@@ -17,6 +18,11 @@ public interface RequestObserver {
 
     /// A client has stopped retrying a request.
     default void gaveUp(String path, String reason) {}
+
+    /// For how long in all the platform was known to be unhealthy. A client does not count that time as waiting.
+    default Duration downtime() {
+        return Duration.ZERO;
+    }
 
     /// One request in flight.
     interface Attempt {

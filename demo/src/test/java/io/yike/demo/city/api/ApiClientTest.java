@@ -16,12 +16,16 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +93,31 @@ class ApiClientTest {
                 .hasSize(3)
                 .allSatisfy(request -> assertThat(request.idempotencyKey()).isEqualTo("key-00001"));
         assertThat(connection.retries()).isEqualTo(2);
+    }
+
+    @Test
+    void givesUpAfterThreeMinutesWithoutCountingDowntime() {
+        List.of(503, 503, 503, 200).forEach(status -> replies.add(new Reply(status, "{}", Map.of("Retry-After", "0"))));
+        InstantSource fiveMinutesForEachRequest = () -> Instant.EPOCH.plus(Duration.ofMinutes(5L * received.size()));
+        var downForTwoRequests = new RequestObserver() {
+            @Override
+            public Attempt sent(String clientId, String method, String path, @Nullable String idempotencyKey) {
+                return Attempt.IGNORED;
+            }
+
+            @Override
+            public Duration downtime() {
+                return Duration.ofMinutes(5L * Math.min(2, received.size()));
+            }
+        };
+
+        try (var observed = new Connection(
+                List.of(connection.gateway()), fiveMinutesForEachRequest.withZone(ZoneOffset.UTC), downForTwoRequests)) {
+            var patient = new ApiClient(observed, new ClientCredentials("till", "s3cret"));
+
+            assertThatThrownBy(() -> patient.get("/v1/things", Thing.class)).hasMessageContaining("gave up");
+        }
+        assertThat(received).hasSize(3);
     }
 
     @Test
