@@ -27,6 +27,7 @@
     <module>contracts</module>
     <module>libs/build-support</module>
     <module>libs/city-facts</module>
+    <module>libs/page-files</module>
     <module>pages</module>
     <module>libs/tcp-proxy</module>
     <module>libs/engines</module>
@@ -258,6 +259,11 @@
       <dependency>
         <groupId>io.yike</groupId>
         <artifactId>city-facts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.yike</groupId>
+        <artifactId>page-files</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

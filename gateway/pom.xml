@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>page-files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>redis</artifactId>
     </dependency>
     <dependency>
@@ -128,17 +132,6 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-gfm-tables</artifactId>
       <version>${commonmark.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit-html</artifactId>
-      <exclusions>
-        <exclusion>
-          <!-- Types for compilers only. -->
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -21,6 +21,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>page-files</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- For the validation against the contracts, which needs neither Spring nor the servers. -->
       <groupId>io.yike</groupId>
       <artifactId>service-kit-testing</artifactId>
@@ -52,17 +57,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit-html</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.microsoft.playwright</groupId>

@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -29,8 +28,8 @@ class CityFactsPageTest extends PageTest {
         assertThat(page).hasTitle("Reykjavík · Yike");
         assertThat(page.locator("header button[lang]")).hasText(new String[] {"中文"});
         assertThat((String) page.evaluate("performance.getEntriesByType('resource').map(file => file.name).join()"))
-                .contains("/en.js")
-                .doesNotContain("/is.js");
+                .contains("/bundle-en.js")
+                .doesNotContain("is.js");
         assertThat(Browsers.obstacles(page)).isEmpty();
 
         press(page, "中文");
@@ -49,14 +48,8 @@ class CityFactsPageTest extends PageTest {
     @Test
     void fillsTheGapsOfATranslationWithEnglish() {
         platform.city.translations = Set.of("en", "is");
+        platform.pages = new ServedPages(Map.of("is", Map.of("web.doors.resident.who", "Heima")));
         Page page = start(Map.of("languages", "en,is"), "is-IS");
-        page.route(
-                "**/0/is.js",
-                route -> route.fulfill(new Route.FulfillOptions()
-                        .setContentType("text/javascript")
-                        .setBody("export default { doors: { resident: { who: 'Heima' } } };")));
-
-        page.reload();
 
         assertThat(page.locator(".doors a").first()).containsText("HeimaShop, borrow");
         assertThat(page.getByText(HEADING)).isVisible();

@@ -44,6 +44,11 @@ final class FakeCity {
         return CityFacts.read(key -> settings.getOrDefault(key, ""));
     }
 
+    /// The copy of `/city.json` in each page.
+    String json() {
+        return settings.isEmpty() ? "{}" : reply("/city.json", Map.of()).text();
+    }
+
     static boolean serves(String path) {
         return path.equals("/city.json")
                 || path.equals("/languages.json")

@@ -4,14 +4,12 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.yike.kit.testing.Contract.Operation;
+import io.yike.pagefiles.PageFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -32,12 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// response or a broken connection. Every API request and response goes through [ContractCheck].
 final class FakePlatform implements AutoCloseable {
 
-    private static final Path PAGES = Path.of("www");
-    private static final String LIT = "/META-INF/resources/webjars/lit-html/";
     private static final Pattern STORE = Pattern.compile("/v1/stores/[^/]+(?:/([\\w-]+)(?:/([^/]+))?(?:/(\\w+))?)?");
     private static final Pattern OFFER = Pattern.compile("/v1/offers/([^/]+)/(\\w+)");
-    private static final Map<String, String> TYPES = Map.of(
-            "html", "text/html;charset=UTF-8", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
     private static final Reply NOT_FOUND = Reply.problem(404, "not_found");
     private static final String POLICY = "default-src 'self'; img-src 'self' data: blob:; object-src 'none'; "
             + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
@@ -96,8 +90,7 @@ final class FakePlatform implements AutoCloseable {
     /// The delay of each response.
     volatile Duration delay = Duration.ZERO;
 
-    /// The version in the URLs of a page's assets; 0 in development.
-    volatile String version = "0";
+    volatile ServedPages pages = ServedPages.RELEASED;
 
     volatile Login login = Login.HERE;
 
@@ -170,7 +163,7 @@ final class FakePlatform implements AutoCloseable {
             } else if (FakeCity.serves(path)) {
                 send(exchange, city.reply(path, request.body()));
             } else {
-                file(exchange, path.replaceFirst("^/(0|[0-9a-f]{16})/", "/"));
+                file(exchange, path);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -262,32 +255,14 @@ final class FakePlatform implements AutoCloseable {
     }
 
     private void file(HttpExchange exchange, String path) throws IOException {
-        String name = path.endsWith("/") ? path + "index.html" : path;
-        byte[] content = name.startsWith("/lib/lit/") ? lit(name.substring("/lib/lit/".length())) : page(name);
-        if (name.endsWith(".html")) {
-            content = new String(content, StandardCharsets.UTF_8)
-                    .replace("\"/0/", "\"/" + version + "/")
-                    .getBytes(StandardCharsets.UTF_8);
+        PageFile file = pages.find(path, exchange.getRequestHeaders(), city).orElse(null);
+        if (file == null) {
+            send(exchange, Reply.empty(404));
+            return;
         }
-        exchange.getResponseHeaders()
-                .set("Content-Type", TYPES.getOrDefault(name.replaceAll(".*\\.", ""), "text/plain"));
+        exchange.getResponseHeaders().set("Content-Type", file.type().toString());
         exchange.getResponseHeaders().set("Content-Security-Policy", POLICY);
-        send(exchange, content.length == 0 ? 404 : 200, content);
-    }
-
-    private static byte[] page(String name) throws IOException {
-        // The gateway draws the QR codes.
-        Path file = PAGES.resolve(name.endsWith("/qr.svg") ? "icon.svg" : name.substring(1));
-        return Files.isRegularFile(file)
-                ? ServedScript.of(name, Files.readString(file)).getBytes(StandardCharsets.UTF_8)
-                : new byte[0];
-    }
-
-    private static byte[] lit(String name) throws IOException {
-        String version = System.getProperty("lit-html.version", "3.3.2");
-        try (InputStream file = FakePlatform.class.getResourceAsStream(LIT + version + "/" + name)) {
-            return file == null ? new byte[0] : file.readAllBytes();
-        }
+        send(exchange, 200, file.content(false));
     }
 
     private @Nullable Object stubbed(Request request) {

@@ -198,7 +198,7 @@ class MapPageTest extends PageTest {
         String links = """
                 async () => {
                   const [{ directionsButton }, { render }] = await Promise.all(
-                    [import('/0/shared/directions.js'), import('/0/lib/lit/lit-html.js')]);
+                    [yikeModules.load('/shared/directions.js'), yikeModules.load('/lib/lit/lit-html.js')]);
                   return ['amap', 'baidu', 'apple', 'google'].map(app => {
                     localStorage.setItem('maps', app);
                     const part = document.createElement('p');
@@ -250,7 +250,7 @@ class MapPageTest extends PageTest {
 
         assertThat(save(page).toString()).isEqualTo("{\"lat\":41.152,\"lng\":-8.6123457}");
         assertThat(page.evaluate("""
-                        import('/0/city/place-input.js').then(({ placeOf }) => placeOf({ lat: '41.152', lng: '' }))
+                        yikeModules.load('/city/place-input.js').then(({ placeOf }) => placeOf({ lat: '41.152', lng: '' }))
                           .catch(failure => failure.message)""")).isEqualTo("Tap the map, or enter both the latitude and the longitude.");
     }
 
@@ -368,8 +368,8 @@ class MapPageTest extends PageTest {
         page.getByRole(AriaRole.BANNER).waitFor();
         page.evaluate("""
                 async () => {
-                  const { openFormDialog } = await import('/0/shared/forms.js');
-                  const { placeOf, placeInput } = await import('/0/city/place-input.js');
+                  const { openFormDialog } = await yikeModules.load('/shared/forms.js');
+                  const { placeOf, placeInput } = await yikeModules.load('/city/place-input.js');
                   const { part, fields } = placeInput(KNOWN);
                   const run = async answers => { globalThis.saved = placeOf(answers); };
                   openFormDialog({ title: 'New place', button: 'Save', text: part, fields, run });

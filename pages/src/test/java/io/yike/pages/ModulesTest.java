@@ -78,16 +78,6 @@ class ModulesTest {
         }
     }
 
-    @Test
-    void removesTheSameCommentsAsTheGateway() throws IOException {
-        Path gateway = Path.of("../gateway/src/main/java/io/yike/gateway/pages/ScriptComments.java");
-
-        assertThat(Files.readString(gateway))
-                .contains('"' + ServedScript.REMOVED.pattern().replace("\\", "\\\\") + '"');
-        assertThat(ServedScript.of("a.js", "/// a\n/**\n * b\n */\n/** c */ d(); /** e */\n  f('///');"))
-                .isEqualTo("\n\n\n\nd(); \nf('///');");
-    }
-
     private static Set<String> keys(Path file) throws IOException {
         return TextKeys.of(Files.readString(file));
     }

@@ -10,23 +10,20 @@ import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.WaitUntilState;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// Pages are cached for slow and lost connections, and unfinished forms survive a reload.
 class OfflineAndDraftsTest extends PageTest {
-
-    private static final String VERSION = "0123456789abcdef";
-    private static final String NEXT_VERSION = "fedcba9876543210";
 
     /// Shorter than the pages' request timeout, so the page must have come from the cache.
     private static final double CACHE_TIMEOUT_MS = 10_000;
 
     @Test
     void opensFromTheCacheWhenRequestsHang() {
-        platform.version = VERSION;
         platform.courier.assignDelivery("picked_up");
         Page phone = openCourierApp();
-        awaitCached(phone, VERSION);
+        awaitCached(phone, platform.pages.version());
 
         platform.isHanging = true;
         phone.navigate("about:blank");
@@ -42,23 +39,23 @@ class OfflineAndDraftsTest extends PageTest {
 
     @Test
     void opensANewReleaseOnceItIsFullyCached() {
-        platform.version = VERSION;
+        ServedPages next = new ServedPages(Map.of("en", Map.of("web.join", "Join us")));
         platform.courier.assignDelivery("picked_up");
         Page phone = openCourierApp();
-        awaitCached(phone, VERSION);
+        awaitCached(phone, platform.pages.version());
 
         // The network is slower than the service worker's wait, so the cached page opens.
         platform.delay = Duration.ofMillis(400);
-        platform.version = NEXT_VERSION;
+        platform.pages = next;
         phone.reload();
         assertThat(phone.getByText("我已到达")).isVisible();
         platform.delay = Duration.ZERO;
-        awaitCached(phone, NEXT_VERSION);
+        awaitCached(phone, next.version());
         platform.isDisconnected = true;
         phone.reload();
 
         assertThat(phone.getByText("我已到达")).isVisible();
-        assertThat(phone.locator("script[type=module]").getAttribute("src")).contains(NEXT_VERSION);
+        assertThat(phone.locator("script[src*=bundle-]").getAttribute("src")).contains(next.version());
     }
 
     /// Waits until this version of the page is cached for offline use.

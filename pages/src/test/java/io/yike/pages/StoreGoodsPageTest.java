@@ -57,7 +57,7 @@ class StoreGoodsPageTest extends PageTest {
         assertThat(page.locator(".now .items")).containsText("480 g");
         checkAppearance(page, "weighed");
         platform.stubs.put("GET " + STORE + "/items", _ -> labelled());
-        page.evaluate("import('/0/store/orders.js').then(orders => orders.scanned('" + LABEL + "'))");
+        page.evaluate("yikeModules.load('/store/orders.js').then(orders => orders.scanned('" + LABEL + "'))");
         assertThat(page.getByText("备货中的订单没有该商品")).isVisible();
         press(page, "备货完成");
         assertThat(page.getByText("待取货 · 1")).isVisible();
@@ -73,7 +73,7 @@ class StoreGoodsPageTest extends PageTest {
         capture("POST /v1/offers/" + id + "/accept", () -> platform.store.find(id));
         platform.stubs.put("GET " + STORE + "/items", _ -> labelled());
 
-        page.evaluate("import('/0/store/orders.js').then(orders => orders.scanned('" + LABEL + "'))");
+        page.evaluate("yikeModules.load('/store/orders.js').then(orders => orders.scanned('" + LABEL + "'))");
 
         assertThat(next()).containsEntry("lines", List.of(Map.of("line", 1, "quantity", 1, "weightGrams", 480)));
     }

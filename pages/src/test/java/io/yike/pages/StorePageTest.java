@@ -51,8 +51,8 @@ class StorePageTest extends PageTest {
 
         Object touching = page.evaluate("""
                 async () => {
-                  const { countdownDial, html } = await import('/shared/render.js');
-                  const { render } = await import('/lib/lit/lit-html.js');
+                  const { countdownDial, html } = await yikeModules.load('/shared/render.js');
+                  const { render } = await yikeModules.load('/lib/lit/lit-html.js');
                   const cards = [888, '8:88'].map(digits => html`<div class="card now">
                     <header class="head"><h3>1</h3>${countdownDial(1, digits, 's')}</header></div>`);
                   const main = document.querySelector('main');

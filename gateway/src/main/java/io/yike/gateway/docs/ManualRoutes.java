@@ -3,11 +3,11 @@ package io.yike.gateway.docs;
 import static org.springframework.web.reactive.function.server.RouterFunctions.resources;
 import static org.springframework.web.reactive.function.server.RouterFunctions.route;
 
-import io.yike.gateway.pages.PageFile;
-import io.yike.gateway.pages.PageFiles;
 import io.yike.gateway.pages.PageRoutes;
 import io.yike.gateway.problem.Problem;
 import io.yike.gateway.problem.ProblemException;
+import io.yike.pagefiles.PageFile;
+import io.yike.pagefiles.PageFiles;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

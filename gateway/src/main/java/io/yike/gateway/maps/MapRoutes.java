@@ -1,10 +1,10 @@
 package io.yike.gateway.maps;
 
 import io.yike.facts.CityFacts;
-import io.yike.gateway.pages.PageFile;
-import io.yike.gateway.pages.PageFiles.Found;
 import io.yike.gateway.pages.PageRoutes;
 import io.yike.gateway.pages.RasterTiles;
+import io.yike.pagefiles.PageFile;
+import io.yike.pagefiles.PageFiles.Found;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;

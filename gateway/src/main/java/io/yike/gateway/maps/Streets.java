@@ -2,9 +2,9 @@ package io.yike.gateway.maps;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.yike.gateway.maps.StreetData.Point;
-import io.yike.gateway.pages.PageFile;
 import io.yike.osm.Box;
 import io.yike.osm.Extract;
+import io.yike.pagefiles.PageFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,6 +2,8 @@ package io.yike.gateway.pages;
 
 import io.yike.gateway.brand.Brand;
 import io.yike.gateway.brand.Palette;
+import io.yike.pagefiles.PageFile;
+import io.yike.pagefiles.PageFiles;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

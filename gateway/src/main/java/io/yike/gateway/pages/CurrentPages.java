@@ -4,6 +4,8 @@ import io.yike.facts.CityFacts;
 import io.yike.facts.LanguageFiles;
 import io.yike.gateway.brand.Brand;
 import io.yike.gateway.brand.SavedBrand;
+import io.yike.pagefiles.OwnTexts;
+import io.yike.pagefiles.PageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

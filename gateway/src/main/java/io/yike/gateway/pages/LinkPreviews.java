@@ -5,6 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.yike.gateway.GatewayProperties;
 import io.yike.gateway.request.ServiceConnections;
 import io.yike.gateway.routing.RateLimit;
+import io.yike.pagefiles.PageFile;
+import io.yike.pagefiles.PageFiles;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

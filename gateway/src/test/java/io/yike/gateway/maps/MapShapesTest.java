@@ -2,8 +2,8 @@ package io.yike.gateway.maps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.gateway.pages.PageFile;
 import io.yike.osm.ExtractWriter;
+import io.yike.pagefiles.PageFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

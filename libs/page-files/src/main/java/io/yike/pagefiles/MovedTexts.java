@@ -1,4 +1,4 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,11 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.yike.facts.LanguageFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Bundles the real web apps. The journeys of platform-tests run the result in a browser.
+/// Bundles the real web apps. Their browser tests run the result.
 class BundlesTest {
 
-    private static final PageFiles.BuiltIn BUILT_IN = load();
+    private static final PageFiles.BuiltIn BUILT_IN = PageFiles.pack(Path.of("../../pages/www"));
     private static final PageFiles FILES = withTexts(Map.of());
 
     /// Half a second at 1.6 Mbit/s.
@@ -28,14 +27,6 @@ class BundlesTest {
 
     private static final Pattern FILE_IN_HEAD = Pattern.compile(" (?:src|href)=\"(/[^\"]+\\.(?:js|css))\"");
     private static final Pattern DEFINITION = Pattern.compile("yikeModules\\.define\\('([^']+)'");
-
-    private static PageFiles.BuiltIn load() {
-        try {
-            return PageFiles.load(null);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     private static PageFiles withTexts(Map<String, Map<String, String>> uploaded) {
         return new PageFiles(BUILT_IN, new OwnTexts(LanguageFiles.read(""), uploaded, "PT"));

@@ -1,4 +1,4 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 ///
 /// Below `/bundled`, a page's folder has `bundle.css` and a script for each language, such as `bundle-zh.js`. Every
 /// other module is there as a [WrappedModule], for lazy imports. A file is made at its first request.
-final class Bundles {
+public final class Bundles {
 
     static final String ROOT = "/bundled";
 
-    /// Stands for the reader's language in a page, until [PageStart] knows it.
+    /// Stands for the reader's language in a page, until [PageHtml] knows it.
     static final String LANGUAGE = "{language}";
 
     private static final String LOADER = "/shared/module-loader.js";
@@ -43,7 +43,7 @@ final class Bundles {
         this.contentByPath = contentByPath;
     }
 
-    static boolean isBundle(String path) {
+    public static boolean isBundle(String path) {
         return path.contains(ROOT + "/") && BUNDLE.matcher(path).matches();
     }
 
@@ -120,7 +120,7 @@ final class Bundles {
     /// The page's own stylesheets come first, as when modules add theirs.
     private Set<String> stylesheets(String page, Map<String, WrappedModule> modules) {
         Set<String> paths = new LinkedHashSet<>(firstGroups(STYLESHEET, page));
-        paths.add(PageStart.FRAME_STYLESHEET);
+        paths.add(PageHtml.FRAME_STYLESHEET);
         modules.values().forEach(module -> paths.addAll(module.stylesheets()));
         return paths;
     }

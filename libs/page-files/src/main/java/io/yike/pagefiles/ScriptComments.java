@@ -1,4 +1,4 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -8,17 +8,16 @@ import org.springframework.util.StringUtils;
 /// load about a quarter smaller. The line breaks stay, so the line numbers in stack traces match the sources.
 ///
 /// The code is not parsed. `pages/lint` rejects strings whose value this would change.
-final class ScriptComments {
+public final class ScriptComments {
 
-    /// Matches the comments and indentation to remove. `ServedScript` in the web apps' tests uses the same
-    /// pattern.
+    /// Matches the comments and indentation to remove.
     private static final Pattern REMOVED = Pattern.compile("(?m)^ *//.*|(?:^ */\\*|/\\*\\*)(?s:.*?)\\*/ ?|^ +");
 
     private ScriptComments() {}
 
     /// Removes comments and indentation from a script or style sheet. Other files and third-party libraries are
     /// returned unchanged.
-    static byte[] strip(String path, byte[] content) {
+    public static byte[] strip(String path, byte[] content) {
         if (!(path.endsWith(".js") || path.endsWith(".css")) || path.startsWith("/lib/")) {
             return content;
         }

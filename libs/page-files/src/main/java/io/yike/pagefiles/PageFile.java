@@ -1,4 +1,4 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class PageFile {
         this.etag = "W/\"" + fingerprint(content) + "\"";
     }
 
-    MediaType type() {
+    public MediaType type() {
         return type;
     }
 
@@ -45,7 +45,7 @@ public final class PageFile {
     }
 
     /// The weak ETag, which changes with the content.
-    String etag() {
+    public String etag() {
         return etag;
     }
 

@@ -1,5 +1,6 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
+import io.yike.facts.CityFacts;
 import io.yike.facts.LanguageFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +30,9 @@ import org.springframework.core.io.support.ResourcePatternResolver;
 /// pages load [Bundles]; those of a development folder load each module as it is.
 public final class PageFiles {
 
+    /// The cookie with the language that the reader chose.
+    public static final String LANGUAGE_COOKIE = "YIKE_LANG";
+
     private static final String PAGES = "pages/";
     private static final String WEBJARS = "classpath*:META-INF/resources/webjars/";
 
@@ -52,7 +56,7 @@ public final class PageFiles {
     /// @param assets the files that do not depend on the version, ready to be served
     /// @param textFolders the folders that have texts; the top folder is the empty string
     /// @param pageFolders the folders that have a page
-    record BuiltIn(
+    public record BuiltIn(
             @Nullable Path folder,
             Map<String, byte[]> contentByPath,
             Map<String, PageFile> assets,
@@ -67,7 +71,7 @@ public final class PageFiles {
 
     /// Adds the operator's texts to the built-in files. The version depends only on the content, so all instances
     /// agree on it.
-    PageFiles(BuiltIn builtIn, OwnTexts ownTexts) {
+    public PageFiles(BuiltIn builtIn, OwnTexts ownTexts) {
         this.ownTexts = ownTexts;
         this.folder = builtIn.folder();
         Map<String, byte[]> generated = new TreeMap<>();
@@ -91,24 +95,42 @@ public final class PageFiles {
         this.packaged = Map.copyOf(files);
     }
 
-    /// Loads the web apps' files.
-    static BuiltIn load(@Nullable Path folder) throws IOException {
-        ResourcePatternResolver jars = new PathMatchingResourcePatternResolver();
+    /// Loads the web apps' files from the class path, or else prepares to serve a development folder.
+    public static BuiltIn load(@Nullable Path folder) throws IOException {
         Map<String, byte[]> contentByPath = new TreeMap<>();
-        for (Map.Entry<String, List<String>> library : LIBRARIES.entrySet()) {
-            String[] prefixAndFolder = library.getKey().split(" ", 2);
-            for (String file : library.getValue()) {
-                for (Resource resource : jars.getResources(WEBJARS + prefixAndFolder[1] + file)) {
-                    contentByPath.put(prefixAndFolder[0] + file, resource.getContentAsByteArray());
-                }
-            }
-        }
         if (folder == null) {
+            ResourcePatternResolver jars = new PathMatchingResourcePatternResolver();
             for (Resource resource : jars.getResources("classpath:" + PAGES + "**/*.*")) {
                 String address = resource.getURL().toString();
                 String path = address.substring(address.lastIndexOf("/" + PAGES) + PAGES.length());
                 if (PageFile.isServed(path)) {
                     contentByPath.put(path, resource.getContentAsByteArray());
+                }
+            }
+        }
+        return withLibraries(folder, contentByPath);
+    }
+
+    /// Loads a folder as if it were packaged, so that its pages load bundles.
+    public static BuiltIn pack(Path folder) {
+        try {
+            Map<String, byte[]> contentByPath = new TreeMap<>();
+            pathsIn(folder).stream()
+                    .filter(PageFile::isServed)
+                    .forEach(path -> readFile(folder, path).ifPresent(content -> contentByPath.put(path, content)));
+            return withLibraries(null, contentByPath);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static BuiltIn withLibraries(@Nullable Path folder, Map<String, byte[]> contentByPath) throws IOException {
+        ResourcePatternResolver jars = new PathMatchingResourcePatternResolver();
+        for (Map.Entry<String, List<String>> library : LIBRARIES.entrySet()) {
+            String[] prefixAndFolder = library.getKey().split(" ", 2);
+            for (String file : library.getValue()) {
+                for (Resource resource : jars.getResources(WEBJARS + prefixAndFolder[1] + file)) {
+                    contentByPath.put(prefixAndFolder[0] + file, resource.getContentAsByteArray());
                 }
             }
         }
@@ -148,12 +170,12 @@ public final class PageFiles {
     }
 
     /// Returns the URL path at which browsers may cache a file forever.
-    String versioned(String path) {
+    public String versioned(String path) {
         return "/" + version + path;
     }
 
     /// Whether the URL path has this version, so that its content never changes.
-    boolean isOwnVersion(String address) {
+    public boolean isOwnVersion(String address) {
         return address.startsWith("/" + version + "/");
     }
 
@@ -162,7 +184,22 @@ public final class PageFiles {
         return read("/shared/texts/" + code + ".js").isPresent();
     }
 
-    Optional<Found> find(String address) {
+    /// Chooses the language of a page's bundle as `i18n.js` does. If the page chooses another, it loads those texts.
+    ///
+    /// @param chosen the values of [#LANGUAGE_COOKIE]
+    /// @param accepted the `Accept-Language` headers
+    public String languageFor(CityFacts city, List<String> chosen, List<String> accepted) {
+        List<String> offered = languages().addedTo(city);
+        String language = Stream.concat(
+                        chosen.stream(), accepted.stream().flatMap(tags -> Stream.of(tags.split(",", -1))))
+                .map(tag -> tag.strip().split("[-;]", -1)[0])
+                .filter(offered::contains)
+                .findFirst()
+                .orElse(offered.getFirst());
+        return hasLanguage(language) ? language : "en";
+    }
+
+    public Optional<Found> find(String address) {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches()) {
             return Optional.empty();
@@ -211,8 +248,8 @@ public final class PageFiles {
         if (path.endsWith("/index.html")) {
             String pageFolder = path.substring(0, path.lastIndexOf('/') + 1);
             page = folder == null
-                    ? Bundles.link(pageFolder, PageStart.prepare(page, "/0" + Bundles.ROOT))
-                    : PageStart.prepare(page, "/0");
+                    ? Bundles.link(pageFolder, PageHtml.prepare(page, "/0" + Bundles.ROOT))
+                    : PageHtml.prepare(page, "/0");
         }
         return PageFile.of(path, page.replace("\"/0/", "\"/" + version + "/").getBytes(StandardCharsets.UTF_8));
     }

@@ -1,4 +1,4 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import io.yike.facts.LanguageFiles;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// the built-in ones, so a city without language files downloads nothing more.
 ///
 /// A key is `web`, the folder, a dot and the text's path in the module: `web/resident/home.borrow.name`.
-final class OwnTexts {
+public final class OwnTexts {
 
     private static final Pattern MODULE = Pattern.compile("(?<folder>.*)/(?<language>[a-z]{2})\\.js");
     private static final String DEFAULT_EXPORT = "export default {";
@@ -28,14 +28,14 @@ final class OwnTexts {
     private final String country;
 
     /// @param uploaded the texts by language and key
-    OwnTexts(LanguageFiles onServer, Map<String, Map<String, String>> uploaded, String country) {
+    public OwnTexts(LanguageFiles onServer, Map<String, Map<String, String>> uploaded, String country) {
         this.files = onServer.with(uploaded);
         this.uploaded = uploaded.keySet().stream().sorted().toList();
         this.country = country;
     }
 
     /// Whether a language file may add or change the file at this URL path.
-    static boolean mayChange(String path) {
+    public static boolean mayChange(String path) {
         return path.equals(INDEX) || MODULE.matcher(path).matches();
     }
 

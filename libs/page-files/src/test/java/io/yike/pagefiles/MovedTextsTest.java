@@ -1,4 +1,4 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

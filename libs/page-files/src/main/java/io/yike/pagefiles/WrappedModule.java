@@ -1,4 +1,4 @@
-package io.yike.gateway.pages;
+package io.yike.pagefiles;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
