@@ -88,8 +88,9 @@ function syncDialog() {
  * @param {string} title
  * @param {Template} content
  * @param {() => void} close
+ * @param {Template} [help] the link of `dialogHelp`
  */
-export const modal = (title, content, close) =>
+export const modal = (title, content, close, help = nothing) =>
   html` <dialog
     class="sheet"
     aria-labelledby="sheet"
@@ -102,6 +103,7 @@ export const modal = (title, content, close) =>
       <h2 id="sheet">${title}</h2>
       ${content}
       <button class="plain" name="back" @click=${close}>${commonTexts.back}</button>
+      ${help}
     </div>
   </dialog>`;
 

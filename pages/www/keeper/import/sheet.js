@@ -4,6 +4,7 @@ import { Draft } from '../../shared/import/draft.js';
 import { preview, progress } from '../../shared/import/preview.js';
 import { Questions, openQuestion } from '../../shared/import/questions.js';
 import { html, icon, modal, nothing, showToast } from '../../shared/render.js';
+import { dialogHelp } from '../../shared/help.js';
 import { facilityState } from '../facility.js';
 import { texts } from './texts.js';
 
@@ -97,5 +98,6 @@ export function importSheet() {
         ? progress(draft)
         : review(list, dryRun),
     () => draft.open(null),
+    dialogHelp(location.hash.startsWith('#/borrowers') ? 'borrowers.import' : 'things.import'),
   );
 }

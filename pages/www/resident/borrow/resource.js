@@ -1,6 +1,7 @@
 /// One room or tool: its free times, equipment, rules and price, above the button that books it.
 import { logIn, now } from '../../shared/api.js';
 import { html, icon, nothing } from '../../shared/render.js';
+import { helpLink } from '../../shared/help.js';
 import { isHomeService, isStall } from '../../shared/features.js';
 import { lazyView } from '../../shared/lazy.js';
 import { nameOf } from '../../shared/names.js';
@@ -208,7 +209,7 @@ export function resourceView(id) {
         href=${isHomeService(resource) ? '#/visits' : '#/'}
         aria-label=${commonTexts.back}
         >${icon('back')}</a
-      >
+      >${helpLink()}
     </header>`,
     ...bookingForm(resource, facility),
   };

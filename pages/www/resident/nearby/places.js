@@ -10,6 +10,7 @@ import { siteOf } from '../../shared/outlet.js';
 import { reachMap } from '../../shared/reach/map.js';
 import { categoryPicture } from '../../shared/reach/pictures.js';
 import { redraw, html, icon, live, nothing } from '../../shared/render.js';
+import { helpLink } from '../../shared/help.js';
 import { topDown } from '../../shared/top-down.js';
 import { tabs } from '../shared/frame.js';
 import { cachedGet, withData } from '../shared/cache.js';
@@ -156,7 +157,7 @@ export function placesView() {
             .value=${live(search.typed)}
             @input=${search.onInput}
         /></label>
-        ${tabs()}
+        ${tabs()}${helpLink()}
       </header>
       ${viewTabs(false)}`,
     content: mapAndList(

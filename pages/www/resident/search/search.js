@@ -1,5 +1,6 @@
 /// One search for things to borrow, goods, services and recycling. It opens without a login.
 import { redraw, html, icon, live, nothing } from '../../shared/render.js';
+import { helpLink } from '../../shared/help.js';
 import { lazyView } from '../../shared/lazy.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { openPage, routeParts } from '../shared/frame.js';
@@ -53,6 +54,7 @@ const header = () =>
         .value=${live(search.typed)}
         @input=${search.onInput}
     /></label>
+    ${helpLink()}
   </header>`;
 
 /**

@@ -1,5 +1,6 @@
 /// The shop: categories, search results, and what the resident buys most.
 import { redraw, html, icon, nothing, repeat } from '../../shared/render.js';
+import { helpLink } from '../../shared/help.js';
 import { topDown } from '../../shared/top-down.js';
 import { lazyView } from '../../shared/lazy.js';
 import { commonTexts, textSize } from '../../shared/i18n.js';
@@ -205,7 +206,7 @@ function header(query, store) {
           @input=${(/** @type {Input} */ event) => search(event.target.value, DEBOUNCE_MS)}
         />
       </form>
-      ${tabs()}
+      ${tabs()}${helpLink()}
     </header>
     <a
       class="promise tinted ${deliveryPlace() ? '' : 'no-address'}"

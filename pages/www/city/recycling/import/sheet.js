@@ -6,6 +6,8 @@ import { Draft } from '../../../shared/import/draft.js';
 import { preview, progress } from '../../../shared/import/preview.js';
 import { Questions, openQuestion } from '../../../shared/import/questions.js';
 import { html, icon, modal, nothing, showToast } from '../../../shared/render.js';
+import { urlState } from '../../../shared/url-state.js';
+import { dialogHelp } from '../../../shared/help.js';
 import { formatCount } from '../../../shared/table/table.js';
 import { binsPart, binsText } from './bins.js';
 import { texts } from './texts.js';
@@ -101,6 +103,7 @@ function sheet() {
     file.name,
     question ? questions.questionPart(question, draft) : isWaiting ? progress(draft) : review(shown),
     () => draft.open(null),
+    dialogHelp(urlState().section === 'items' ? 'recycling.items.import' : 'points.import'),
   );
 }
 

@@ -1,6 +1,7 @@
 /// Booking a pickup in three steps: what, where and when, and the booking. A visitor logs in at the last step.
 import { logIn } from '../../../shared/api.js';
 import { html, icon, nothing, redraw } from '../../../shared/render.js';
+import { helpLink } from '../../../shared/help.js';
 import { UserError, formatMoney, commonTexts } from '../../../shared/i18n.js';
 import { actionState, submitHandler, actionError } from '../../shared/action.js';
 import { goTo, lazyPage, me } from '../../shared/frame.js';
@@ -95,7 +96,7 @@ const header = at =>
         >${icon('back')}</a
       >
       <h1 tabindex="-1">${awayTexts.fetched}</h1>
-      <small>${texts.step(at + 1, STEPS.length)}</small>
+      <small>${texts.step(at + 1, STEPS.length)}</small>${helpLink()}
     </div>
     <ol class="stages">
       ${STEPS.map(

@@ -4,6 +4,7 @@ import { lazyView } from '../../../shared/lazy.js';
 import { picturePins, tally } from '../../../shared/reach/basics.js';
 import { reachMap } from '../../../shared/reach/map.js';
 import { redraw, html, icon, live, nothing } from '../../../shared/render.js';
+import { helpLink } from '../../../shared/help.js';
 import { loadStyles } from '../../../shared/styles.js';
 import { topDown } from '../../../shared/top-down.js';
 import { withData } from '../../shared/cache.js';
@@ -86,7 +87,7 @@ export function coverageView() {
     header: html`<header class="bar slim">
         <a class="button plain square" href="/resident/" aria-label=${commonTexts.back}>${icon('back')}</a>
         <h1 tabindex="-1">${nearbyTexts.nearby}<small>${subtitle}</small></h1>
-        ${tabs()}
+        ${tabs()}${helpLink()}
       </header>
       ${viewTabs(true)}`,
     content: from
