@@ -11,7 +11,7 @@ final class HelpTargets {
     /// @param anchor that of the English page; empty for the top of the page
     record Target(String screen, String path, String anchor) {
 
-        private boolean covers(String other) {
+        boolean covers(String other) {
             return Stream.of("/", ".").anyMatch(separator -> (other + separator).startsWith(screen + separator));
         }
     }

@@ -2,6 +2,8 @@ package io.yike.gateway.docs;
 
 import io.yike.gateway.docs.ManualPage.Section;
 import io.yike.gateway.docs.Question.Term;
+import io.yike.gateway.docs.Relevance.Entry;
+import io.yike.gateway.docs.Relevance.Scored;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -11,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Finds the sections that answer a question, and groups them by reader. The manual is small, so each search reads
-/// all of its text. The score is BM25, plus bonuses for headings and the names of buttons.
+/// all of its text. [Relevance] scores the text, and this class prefers the reader's guides.
 final class ManualSearch {
 
     private static final int MAX_HITS = 20;
@@ -20,12 +22,7 @@ final class ManualSearch {
     /// A hit needs this share of the best hit's score.
     private static final double CUTOFF = 0.08;
 
-    private static final double K1 = 1.2;
-    private static final double B = 0.4;
-    private static final double HEADING_BONUS = 1.2;
-    private static final double TITLE_BONUS = 0.3;
-    private static final double BUTTON_BONUS = 0.4;
-    private static final double OWN_GUIDE_FACTOR = 4;
+    private static final double OWN_GUIDE_FACTOR = 8;
     private static final double DECISION_FACTOR = 0.4;
     private static final double OTHER_LANGUAGE_FACTOR = 0.6;
 
@@ -36,11 +33,6 @@ final class ManualSearch {
     /// In `title` and `excerpt`, plain and matching text alternate, starting with plain text.
     record Hit(String url, List<String> title, List<String> excerpt) {}
 
-    /// A section with its texts in lower case.
-    private record Entry(ManualPage page, Section section, String title, String heading, String text) {}
-
-    private record Scored(Entry entry, double score) {}
-
     private final Manual manual;
     private final List<Entry> entries = new ArrayList<>();
 
@@ -49,23 +41,14 @@ final class ManualSearch {
         for (ManualPage page : manual.pages()) {
             // A table of contents only repeats the titles of other pages.
             if (!page.path().endsWith("README.md")) {
-                page.sections().forEach(section -> entries.add(entry(page, section)));
+                page.sections().forEach(section -> entries.add(Entry.of(page, section)));
             }
         }
     }
 
-    private static Entry entry(ManualPage page, Section section) {
-        return new Entry(
-                page,
-                section,
-                Question.lowerCase(page.title()),
-                Question.lowerCase(section.heading()),
-                Question.lowerCase(section.heading() + "\n" + String.join("\n", section.passages())));
-    }
-
     /// @param from the path of the open page, whose language and reader are preferred
     List<Group> find(String typed, String from) {
-        Question question = Question.of(typed);
+        Question question = Question.of(typed, this::sectionsWith);
         boolean readsChinese = from.startsWith(ManualPage.CHINESE);
         ManualMenu menu = manual.menu(readsChinese);
         Optional<ManualMenu.Group> own = menu.groupOf(from);
@@ -74,7 +57,7 @@ final class ManualSearch {
                 .filter(entry ->
                         entry.page().isChinese() ? question.isChinese() || readsChinese : !question.isChinese())
                 .toList();
-        List<Scored> ranked = score(candidates, question).stream()
+        List<Scored> ranked = Relevance.score(candidates, question).stream()
                 .map(hit -> new Scored(
                         hit.entry(), hit.score() * preference(hit.entry().page(), own, readsChinese)))
                 .sorted(Comparator.comparingDouble(Scored::score).reversed())
@@ -101,53 +84,16 @@ final class ManualSearch {
         return List.copyOf(groups.values());
     }
 
+    private int sectionsWith(String chinese) {
+        return (int) entries.stream()
+                .filter(entry -> entry.page().isChinese() && entry.text().contains(chinese))
+                .count();
+    }
+
     private static double preference(ManualPage page, Optional<ManualMenu.Group> own, boolean readsChinese) {
         return (own.filter(group -> group.has(page.path())).isPresent() ? OWN_GUIDE_FACTOR : 1)
                 * (page.path().startsWith("decisions/") ? DECISION_FACTOR : 1)
                 * (page.isChinese() == readsChinese ? 1 : OTHER_LANGUAGE_FACTOR);
-    }
-
-    /// Scores the sections that have a term. The score shrinks with the share of terms that a section lacks.
-    private static List<Scored> score(List<Entry> candidates, Question question) {
-        double usualLength = candidates.stream()
-                .mapToInt(entry -> entry.text().length())
-                .average()
-                .orElse(1);
-        double[] scores = new double[candidates.size()];
-        int[] termsFound = new int[candidates.size()];
-        for (Term term : question.terms()) {
-            List<Integer> counts = candidates.stream()
-                    .map(entry -> term.findIn(entry.text()).size())
-                    .toList();
-            double rarity = Math.log(1
-                    + counts.size()
-                            / (1.0 + counts.stream().filter(count -> count > 0).count()));
-            for (int at = 0; at < scores.length; at++) {
-                int count = counts.get(at);
-                if (count > 0) {
-                    Entry entry = candidates.get(at);
-                    double frequency =
-                            count / (count + K1 * (1 - B + B * entry.text().length() / usualLength));
-                    scores[at] += rarity * (frequency + bonus(entry, term));
-                    termsFound[at]++;
-                }
-            }
-        }
-        List<Scored> scored = new ArrayList<>();
-        for (int at = 0; at < scores.length; at++) {
-            if (termsFound[at] > 0) {
-                scored.add(new Scored(
-                        candidates.get(at),
-                        scores[at] * termsFound[at] / question.terms().size()));
-            }
-        }
-        return scored;
-    }
-
-    private static double bonus(Entry entry, Term term) {
-        return (term.isIn(entry.heading()) ? HEADING_BONUS : 0)
-                + (term.isIn(entry.title()) ? TITLE_BONUS : 0)
-                + (term.isButtonIn(entry.text()) ? BUTTON_BONUS : 0);
     }
 
     private static Hit hit(Entry entry, Question question) {
@@ -180,7 +126,8 @@ final class ManualSearch {
     private static BitSet matches(String text, Question question) {
         BitSet matches = new BitSet();
         String lowerCase = Question.lowerCase(text);
-        question.terms()
+        question.terms().stream()
+                .filter(term -> !term.isVague() || question.terms().stream().allMatch(Term::isVague))
                 .forEach(term -> term.findIn(lowerCase).forEach(match -> matches.set(match.start(), match.end())));
         return matches;
     }

@@ -24,13 +24,39 @@ final class Markdown {
 
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
 
-    /// Chinese has no spaces, so a line of the source can end inside a word.
-    private static final Pattern CHINESE_LINE_BREAK = Pattern.compile("\n(?<=[\\p{IsHan}，。；：、]\n)");
+    /// The two characters around a space that Chinese does not want. Between Chinese and Latin letters, the space stays.
+    private static final Pattern WITHOUT_SPACE =
+            Pattern.compile("[，。；：、！？（）].|.[，。；：、！？（）]|\\p{IsHan}[\\p{IsHan}“”]|[“”]\\p{IsHan}");
 
     private Markdown() {}
 
     static Node parse(String markdown) {
-        return PARSER.parse(markdown);
+        Node document = PARSER.parse(markdown);
+        all(document, Node.class).toList().forEach(Markdown::removeSpaceInChinese);
+        return document;
+    }
+
+    /// A browser shows a line break of the source as a space. Markdown also needs a space after `**…。**`.
+    private static void removeSpaceInChinese(Node node) {
+        if (node instanceof SoftLineBreak && node.getNext() != null && joins(node, lines(node.getNext()))) {
+            node.unlink();
+        } else if (node instanceof Text text
+                && text.getPrevious() instanceof StrongEmphasis
+                && joins(text, text.getLiteral().stripLeading())) {
+            text.setLiteral(text.getLiteral().stripLeading());
+        }
+    }
+
+    /// Whether a text follows what comes before the node without a space.
+    private static boolean joins(Node node, String after) {
+        Node previous = node.getPrevious();
+        String before =
+                previous == null ? "" : previous instanceof StrongEmphasis ? joinChildren(previous, "") : lines(previous);
+        return !before.isEmpty()
+                && !after.isEmpty()
+                && WITHOUT_SPACE
+                        .matcher(before.substring(before.length() - 1) + after.charAt(0))
+                        .matches();
     }
 
     static Stream<Node> children(Node parent) {
@@ -46,11 +72,7 @@ final class Markdown {
 
     /// Returns plain text on one line. Bold text names a button, and is quoted as in the Chinese manual.
     static String text(Node node) {
-        return CHINESE_LINE_BREAK
-                .matcher(lines(node))
-                .replaceAll("")
-                .replace('\n', ' ')
-                .strip();
+        return lines(node).replace('\n', ' ').strip();
     }
 
     private static String lines(Node node) {

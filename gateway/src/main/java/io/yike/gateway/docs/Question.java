@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The terms of a question as people type it. An English term is the start of a word. Chinese has no spaces, so
-/// each pair of adjacent characters is a term.
+/// The terms of a question as people type it. An English term is the start of a word. Chinese has no spaces, so it
+/// is divided into the pairs of characters that the manual uses most, and the characters between them.
 record Question(List<Term> terms, boolean isChinese) {
 
     /// These two limit the work of a request, which needs no login.
@@ -24,17 +24,21 @@ record Question(List<Term> terms, boolean isChinese) {
     private static final Pattern WORD = Pattern.compile("\\p{IsHan}+|[\\p{L}\\d_&&\\P{IsHan}]+");
     private static final Pattern ENDING = Pattern.compile(
             "(?<=[a-z]{3})(?:(?<=([^sl]))\\1(?:ing|ed)|ing|ed|(?<!s)s)$|(?<=[a-z]{4})(?:ies|ied|es|e|y)$");
-    private static final Pattern FILLER = Pattern.compile("n['’]t\\b|['’]\\w+|\\b(?:a|about|an|and|are|at|be|can|cannot"
-            + "|could|did|do|does|for|from|get|has|have|how|i|if|in|is|it|me|my|need|no|not|of|on|or|our|please|should"
-            + "|the|there|this|to|want|was|we|what|when|where|which|who|why|will|with|won|would|you|your)(?:n?['’]t)?\\b"
-            + "|怎么[办样]?|怎样|如何|咋办?|为什么|什么时候|没有|是?什么是?|在?哪[里儿]?|请问|能不能|可不可以|可以|是否|一[下个]|我们|我[想要]?"
-            + "|不了|[的了吗呢啊吧把给]");
+    private static final Pattern FILLER = Pattern.compile("n['’]t\\b|['’]\\w+|\\b(?:a|about|am|an|and|any|are|as|at|be|by|can|cannot"
+            + "|could|did|do|does|for|from|get|has|have|how|i|if|in|is|it|me|my|need|no|of|on|or|our|please|should"
+            + "|so|some|that|the|their|them|there|they|this|to|too|us|were"
+            + "|want|was|we|what|when|where|which|who|why|will|with|won|would|you|your)(?:n?['’]t)?\\b"
+            + "|怎么[办样弄做搞]?|怎样|如何|咋办?|为什么|什么时候|没有|是?什么是?|在?哪[里儿]?|请问|能不能|可不可以|可以|是否|一[下个]|我们|我[想要]?"
+            + "|不了|不?想|谁|操作|[的了吗呢啊吧把给]");
 
     private static final List<List<String>> SYNONYMS = Manual.readLines("synonyms.txt").stream()
             .map(line -> List.of(line.split(", ")))
             .toList();
+
+    /// The synonyms that must be found before the text is divided into words.
     private static final Pattern SYNONYM = Pattern.compile(SYNONYMS.stream()
             .flatMap(List::stream)
+            .filter(word -> hasChinese(word) || word.contains(" "))
             .sorted(Comparator.comparingInt(String::length).reversed())
             .map(word -> hasChinese(word) ? word : "\\b" + word + "\\b")
             .collect(Collectors.joining("|")));
@@ -58,7 +62,13 @@ record Question(List<Term> terms, boolean isChinese) {
                     }
                 }
             }
-            return matches;
+            // One form can be the start of another, as "print" is of "printer".
+            return matches.stream().distinct().toList();
+        }
+
+        /// A single Chinese character is part of many unrelated words.
+        boolean isVague() {
+            return forms.stream().allMatch(form -> form.length() == 1);
         }
 
         boolean isIn(String text) {
@@ -79,14 +89,15 @@ record Question(List<Term> terms, boolean isChinese) {
         }
     }
 
-    static Question of(String typed) {
+    /// @param uses counts the sections that have a pair of Chinese characters
+    static Question of(String typed, ToIntFunction<String> uses) {
         String text = lowerCase(
                 Normalizer.normalize(typed.substring(0, Math.min(typed.length(), MAX_LENGTH)), Normalizer.Form.NFKC));
         String rest = FILLER.matcher(SYNONYM.matcher(text).replaceAll(" ")).replaceAll(" ");
-        List<String> words = Stream.concat(SYNONYM.matcher(text).results().map(MatchResult::group), words(rest))
+        List<String> words = Stream.concat(SYNONYM.matcher(text).results().map(MatchResult::group), words(rest, uses))
                 .toList();
         // "can" may be the start of "cancel".
-        Stream<String> wanted = words.isEmpty() ? words(text) : words.stream();
+        Stream<String> wanted = words.isEmpty() ? words(text, uses) : words.stream();
         return new Question(
                 wanted.map(Question::term).distinct().limit(MAX_TERMS).toList(), hasChinese(text));
     }
@@ -100,21 +111,41 @@ record Question(List<Term> terms, boolean isChinese) {
         return new String(characters);
     }
 
-    private static Stream<String> words(String text) {
+    private static Stream<String> words(String text, ToIntFunction<String> uses) {
         return WORD.matcher(text)
                 .results()
                 .map(MatchResult::group)
-                .flatMap(word -> hasChinese(word) && word.length() > 2
-                        ? IntStream.range(0, word.length() - 1).mapToObj(at -> word.substring(at, at + 2))
-                        : Stream.of(word));
+                .flatMap(word -> hasChinese(word) ? divide(word, uses).stream() : Stream.of(word));
+    }
+
+    /// Chooses the pairs that do not overlap and are the most usual together.
+    private static List<String> divide(String text, ToIntFunction<String> uses) {
+        int[] characters = text.codePoints().toArray();
+        double[] bestFrom = new double[characters.length + 1];
+        for (int at = characters.length - 2; at >= 0; at--) {
+            double pair = Math.log1p(uses.applyAsInt(new String(characters, at, 2)));
+            bestFrom[at] = Math.max(bestFrom[at + 1], pair + bestFrom[at + 2]);
+        }
+        List<String> words = new ArrayList<>();
+        int at = 0;
+        while (at < characters.length) {
+            int length = bestFrom[at] > bestFrom[at + 1] ? 2 : 1;
+            words.add(new String(characters, at, length));
+            at += length;
+        }
+        return words;
     }
 
     private static Term term(String word) {
-        Stream<String> synonyms =
-                SYNONYMS.stream().filter(group -> group.contains(word)).flatMap(List::stream);
-        return new Term(Stream.concat(Stream.of(word), synonyms)
-                .map(form -> ENDING.matcher(form).replaceFirst(""))
-                .collect(Collectors.toSet()));
+        Stream<String> synonyms = SYNONYMS.stream()
+                .filter(group -> group.stream().map(Question::stem).anyMatch(stem(word)::equals))
+                .flatMap(List::stream);
+        return new Term(
+                Stream.concat(Stream.of(word), synonyms).map(Question::stem).collect(Collectors.toSet()));
+    }
+
+    private static String stem(String word) {
+        return ENDING.matcher(word).replaceFirst("");
     }
 
     private static boolean hasChinese(String text) {

@@ -37,6 +37,25 @@ class ManualPageTest {
     }
 
     @Test
+    void joinsChineseLinesWithoutASpace() {
+        String html = ManualPage.of("zh/a.md", """
+                # 甲
+
+                第一句。
+                [第二句](b.md)，
+                `code` 换
+                行，点
+                “保存”。**注意。** 打开
+                Redis and
+                **more.** Text
+                """).html();
+
+        assertThat(html)
+                .contains("第一句。<a", "，<code>code</code> 换行，点“保存”。<strong>注意。</strong>打开\nRedis and\n")
+                .contains("more.</strong> Text");
+    }
+
+    @Test
     void findsASectionInATranslationWithTheSameOutline() {
         ManualPage english = ManualPage.of("a.md", "# A\n## Limits\n## Limits");
 

@@ -3,6 +3,7 @@ package io.yike.gateway.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,32 @@ class ManualSearchTest {
                 .anyMatch(url -> url.startsWith(Manual.URL + answer));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            resident.md        | how do I get my deposit back | resident.md#get-your-deposit-back
+            store.md           | printer not printing         | store-alerts.md#if-a-ticket-does-not-print
+            store.md           | put an item on discount      | store.md#set-a-special-price
+            keeper.md          | reschedule a reservation     | keeper.md#change-the-time-of-a-booking
+            courier.md         | how is my pay calculated     | courier.md#how-your-pay-is-calculated
+            zh/resident.md     | 押金什么时候退给我           | zh/resident.md#退押金
+            zh/store.md        | 怎么批量上传商品             | zh/store-setup.md#管理商品
+            zh/store.md        | 散装蔬菜按斤卖怎么设置       | zh/store-setup.md#称重商品
+            zh/courier.md      | 骑手工资怎么算               | zh/courier.md#收入怎么计算
+            zh/city/console.md | 店铺转让换老板               | zh/city/stores.md#变更店主
+            """)
+    void theAnswerInTheReadersOwnGuideComesFirst(String from, String question, String answer) {
+        assertThat(hits(question, from).getFirst().url()).isEqualTo(Manual.URL + answer);
+    }
+
+    @Test
+    void dividesChineseIntoTheWordsThatTheManualUses() {
+        Map<String, Integer> uses = Map.of("订单", 90, "单号", 9, "号码", 20);
+
+        assertThat(Question.of("查订单号码", pair -> uses.getOrDefault(pair, 0)).terms())
+                .flatExtracting(Question.Term::forms)
+                .containsExactly("查", "订单", "号码");
+    }
+
     @Test
     void groupsHitsByReaderAndMarksTheMatches() {
         assertThat(SEARCH.find("怎么退款", "zh/store.md"))
@@ -52,7 +79,7 @@ class ManualSearchTest {
 
     @Test
     void limitsTheTermsOfALongQuestion() {
-        assertThat(Question.of("甲乙丙丁戊己庚辛壬癸子丑寅卯".repeat(500)).terms()).hasSize(12);
+        assertThat(Question.of("甲乙丙丁戊己庚辛壬癸子丑寅卯".repeat(500), _ -> 0).terms()).hasSize(12);
     }
 
     private static List<ManualSearch.Hit> hits(String question, String from) {

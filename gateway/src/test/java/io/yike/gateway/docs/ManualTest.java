@@ -2,8 +2,10 @@ package io.yike.gateway.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,12 +31,43 @@ class ManualTest {
         });
     }
 
+    @Test
+    void everyScreenOpensAGuideOfItsOwnReader() throws IOException {
+        Set<String> screens = Screens.all();
+        HelpTargets.ALL.forEach(target -> screens.add(target.screen()));
+
+        assertThat(screens).hasSizeGreaterThan(100).allSatisfy(screen -> {
+            ManualMenu.Group own = MANUAL.menu(false)
+                    .groupOf(Screens.firstGuideOf(screen))
+                    .orElseThrow();
+            String url = HelpTargets.urlFor(MANUAL, screen, false);
+
+            assertThat(own.titles()).as(screen).containsKey(url.substring(Manual.URL.length()).split("#", 2)[0]);
+        });
+    }
+
+    /// Without a line, a new screen would silently open the top of its app's guide.
+    @Test
+    void everyScreenHasALineOfItsOwnOrOfItsPage() throws IOException {
+        List<HelpTargets.Target> belowAnApp = HelpTargets.ALL.stream()
+                .filter(target -> target.screen().lastIndexOf('/') > 0)
+                .toList();
+
+        assertThat(Screens.all())
+                .filteredOn(screen -> !screen.matches("/\\w+/")
+                        && belowAnApp.stream().noneMatch(target -> target.covers(screen)))
+                .as("Screens that help-targets.txt lacks")
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "/store/, store.md",
         "/store/stockroom, store.md",
         "/city/stores.unknown, city/stores.md",
         "/resident/order/17, resident.md#if-something-goes-wrong",
+        "/resident/away/, resident.md#recycle",
+        "/store/settings, store-alerts.md",
         "/unknown/, README.md",
         "'', README.md"
     })
@@ -73,6 +106,16 @@ class ManualTest {
                         "href=\"/docs/manual/store.md\">English",
                         "data-translation=\"run-a-group-buy\">发起团购");
         assertThat(html("develop/recipes.md")).contains("href=\"/docs/manual/zh/README.md\">本页无中文版");
+    }
+
+    @Test
+    void noChinesePageHasASpaceAfterItsPunctuation() {
+        assertThat(MANUAL.pages())
+                .filteredOn(ManualPage::isChinese)
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(page.html().replaceAll("(?s)<pre.*?</pre>", ""))
+                        .as(page.path())
+                        .doesNotContainPattern("[，。；](?:</strong>)?\\s+\\p{IsHan}"));
     }
 
     @Test
