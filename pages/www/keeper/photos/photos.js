@@ -99,4 +99,6 @@ const startPart = () =>
     >`;
 
 export const photosSheet = () =>
-  isOpen ? modal(texts.title, batch ? batchPart(batch) : startPart(), () => setOpen(false), dialogHelp('things.photos')) : nothing;
+  isOpen
+    ? modal(texts.title, batch ? batchPart(batch) : startPart(), () => setOpen(false), dialogHelp('things.photos'))
+    : nothing;
