@@ -3,16 +3,6 @@ import { commonTexts, language } from './i18n.js';
 import { html, icon } from './render.js';
 
 /**
- * Names the screen for the gateway. The console's editors and tabs are parts of their view, such as `setup.holidays`.
- * @param {string} view
- */
-function screenOf(view) {
-  const query = new URLSearchParams(location.search);
-  const part = query.get('edit') || query.get('tab');
-  return location.pathname + view + (part ? `.${part}` : '');
-}
-
-/**
  * Opens a new tab, so that the app keeps running. WeChat has no tabs.
  * @param {object} [options]
  * @param {string} [options.view] the screen within this page. Default: the first segment of the URL's fragment
@@ -21,14 +11,8 @@ function screenOf(view) {
 export const helpLink = ({ view = location.hash.split('/')[1] ?? '', isInBar = true } = {}) =>
   html`<a
     class="button plain"
-    href="/docs/help?${new URLSearchParams({ screen: screenOf(view), language })}"
+    href="/docs/help?${new URLSearchParams({ screen: location.pathname + view, language })}"
     target=${/MicroMessenger/i.test(navigator.userAgent) ? '_self' : '_blank'}
     aria-label=${commonTexts.help}
     >${icon('question')}<span class=${isInBar ? 'wideonly' : ''}>${commonTexts.help}</span></a
   >`;
-
-/**
- * Help for a dialog that has its own section. The dialog covers the page's link.
- * @param {string} view such as `things.import`
- */
-export const dialogHelp = view => helpLink({ view, isInBar: false });

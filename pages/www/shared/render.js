@@ -88,9 +88,8 @@ function syncDialog() {
  * @param {string} title
  * @param {Template} content
  * @param {() => void} close
- * @param {Template} [help] the link of `dialogHelp`
  */
-export const modal = (title, content, close, help = nothing) =>
+export const modal = (title, content, close) =>
   html` <dialog
     class="sheet"
     aria-labelledby="sheet"
@@ -103,7 +102,6 @@ export const modal = (title, content, close, help = nothing) =>
       <h2 id="sheet">${title}</h2>
       ${content}
       <button class="plain" name="back" @click=${close}>${commonTexts.back}</button>
-      ${help}
     </div>
   </dialog>`;
 

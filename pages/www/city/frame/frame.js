@@ -5,6 +5,7 @@ import { cityName, commonTexts } from '../../shared/i18n.js';
 import { languageSwitch } from '../../shared/languages.js';
 import { lazyView } from '../../shared/lazy.js';
 import { html, icon, nothing, redraw, setTitle } from '../../shared/render.js';
+import { urlState } from '../../shared/url-state.js';
 import { helpLink } from '../../shared/help.js';
 import { sign } from '../../shared/signs.js';
 import { pageLink, SECTIONS } from './pages.js';
@@ -125,6 +126,12 @@ function sectionHead({ name, tabs }, key) {
 }
 
 /**
+ * A page's editors and tabs can have their own help, such as `setup.holidays`.
+ * @param {string} key
+ */
+const helpView = key => [key, urlState().edit || urlState().tab].filter(Boolean).join('.');
+
+/**
  * @param {string} key the current page
  * @param {boolean} hasHead false for a record, which has its own heading
  * @param {unknown} content
@@ -144,7 +151,7 @@ export function frame(key, hasHead, content) {
       </button>
       ${isFull ? head : nothing} ${searchBox()}
       <div class="account row wrap">
-        ${helpLink({ view: key, isInBar: false })}${languageSwitch()}<button class="plain" @click=${logOut}>
+        ${helpLink({ view: helpView(key), isInBar: false })}${languageSwitch()}<button class="plain" @click=${logOut}>
           ${commonTexts.logOut}
         </button>
       </div>

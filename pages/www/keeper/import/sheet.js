@@ -4,7 +4,7 @@ import { Draft } from '../../shared/import/draft.js';
 import { preview, progress } from '../../shared/import/preview.js';
 import { Questions, openQuestion } from '../../shared/import/questions.js';
 import { html, icon, modal, nothing, showToast } from '../../shared/render.js';
-import { dialogHelp } from '../../shared/help.js';
+import { helpLink } from '../../shared/help.js';
 import { facilityState } from '../facility.js';
 import { texts } from './texts.js';
 
@@ -90,14 +90,16 @@ export function importSheet() {
   const { file, dryRun } = draft;
   if (!file || !list) return nothing;
   const question = dryRun && openQuestion(dryRun, draft);
+  const view = location.hash.startsWith('#/borrowers') ? 'borrowers.import' : 'things.import';
   return modal(
     file.name,
-    question
-      ? questions.questionPart(question, draft)
-      : draft.isReading && !draft.showsColumns
-        ? progress(draft)
-        : review(list, dryRun),
+    html`${
+      question
+        ? questions.questionPart(question, draft)
+        : draft.isReading && !draft.showsColumns
+          ? progress(draft)
+          : review(list, dryRun)
+    }${helpLink({ view, isInBar: false })}`,
     () => draft.open(null),
-    dialogHelp(location.hash.startsWith('#/borrowers') ? 'borrowers.import' : 'things.import'),
   );
 }

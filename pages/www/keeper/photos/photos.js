@@ -5,7 +5,7 @@ import { nameOf } from '../../shared/names.js';
 import { shrink, uploadPhoto } from '../../shared/photo.js';
 import { Batch, batchPart } from '../../shared/photos/batch.js';
 import { html, icon, modal, nothing, redraw } from '../../shared/render.js';
-import { dialogHelp } from '../../shared/help.js';
+import { helpLink } from '../../shared/help.js';
 import { facilityState } from '../facility.js';
 import { PHOTO_SIZE, editableFields } from '../resource-edit.js';
 import { texts } from './texts.js';
@@ -100,5 +100,9 @@ const startPart = () =>
 
 export const photosSheet = () =>
   isOpen
-    ? modal(texts.title, batch ? batchPart(batch) : startPart(), () => setOpen(false), dialogHelp('things.photos'))
+    ? modal(
+        texts.title,
+        html`${batch ? batchPart(batch) : startPart()}${helpLink({ view: 'things.photos', isInBar: false })}`,
+        () => setOpen(false),
+      )
     : nothing;

@@ -7,7 +7,7 @@ import { preview, progress } from '../../../shared/import/preview.js';
 import { Questions, openQuestion } from '../../../shared/import/questions.js';
 import { html, icon, modal, nothing, showToast } from '../../../shared/render.js';
 import { urlState } from '../../../shared/url-state.js';
-import { dialogHelp } from '../../../shared/help.js';
+import { helpLink } from '../../../shared/help.js';
 import { formatCount } from '../../../shared/table/table.js';
 import { binsPart, binsText } from './bins.js';
 import { texts } from './texts.js';
@@ -99,11 +99,11 @@ function sheet() {
   shown = dryRun ?? (draft.isReading ? shown : null);
   const question = dryRun && openQuestion(firstQuestions(dryRun), draft);
   const isWaiting = draft.isReading && (!shown || openQuestion(firstQuestions(shown), draft));
+  const view = urlState().section === 'items' ? 'recycling.items.import' : 'points.import';
   return modal(
     file.name,
-    question ? questions.questionPart(question, draft) : isWaiting ? progress(draft) : review(shown),
+    html`${question ? questions.questionPart(question, draft) : isWaiting ? progress(draft) : review(shown)}${helpLink({ view, isInBar: false })}`,
     () => draft.open(null),
-    dialogHelp(urlState().section === 'items' ? 'recycling.items.import' : 'points.import'),
   );
 }
 
