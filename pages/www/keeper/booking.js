@@ -19,7 +19,7 @@ import {
 } from './actions.js';
 import { isRenewable } from './desk/shelf.js';
 import { bookingOf, facilityState, isToolBooking, goToDayList, bookingLabel } from './facility.js';
-import { relativeTime, spanText } from './times.js';
+import { relativeEnd, spanText } from './times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
@@ -126,7 +126,7 @@ export const bookingDetails = booking =>
       booking.decideBy
         ? html`<div>
             <dt>${texts.decideBy}</dt>
-            <dd>${relativeTime(booking.decideBy)}</dd>
+            <dd>${relativeEnd(booking.decideBy)}</dd>
           </div>`
         : nothing
     }

@@ -6,7 +6,7 @@ import { formatCode, errorMessage, commonTexts } from '../shared/i18n.js';
 import { fetchAll } from '../shared/lists.js';
 import { isRunning, runAction } from './actions.js';
 import { facilityState } from './facility.js';
-import { relativeTime } from './times.js';
+import { relativeEnd, relativeTime } from './times.js';
 import { texts as ruleTexts } from './rules/texts.js';
 import { texts } from './texts.js';
 
@@ -159,7 +159,7 @@ const holdSheet = hold =>
           hold.endsAt && hold.state !== 'uncollected'
             ? html`<div>
                 <dt>${texts.waitsUntil}</dt>
-                <dd>${relativeTime(hold.endsAt)}</dd>
+                <dd>${relativeEnd(hold.endsAt)}</dd>
               </div>`
             : nothing
         }

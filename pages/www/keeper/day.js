@@ -10,7 +10,7 @@ import { addToLoan, draft } from './desk/draft.js';
 import { isLendable, isRenewable, normalizeText, unitWithLabel } from './desk/shelf.js';
 import { bookingsByUnit, facilityState, isToolBooking, today, selectDay, bookingLabel } from './facility.js';
 import { hasDamagedUnit, isReturnPending, toggleReturn } from './quick-return.js';
-import { shortDay, relativeTime } from './times.js';
+import { shortDay, relativeEnd, relativeTime } from './times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
@@ -117,14 +117,14 @@ function row(booking) {
       : booking.state === 'requested'
         ? html`<small
             >${booking.residentName ?? texts.resident}${commonTexts.comma}${relativeTime(booking.start)}${
-              booking.decideBy ? html`<br />${texts.answerBy(relativeTime(booking.decideBy))}` : nothing
+              booking.decideBy ? html`<br />${texts.answerBy(relativeEnd(booking.decideBy))}` : nothing
             }</small
           >`
         : html`<small
             >${residentLabel(booking)}${
               isToolBooking(booking)
                 ? ''
-                : `${commonTexts.comma}${texts.until(relativeTime(booking.end, facilityState.day))}`
+                : `${commonTexts.comma}${texts.until(relativeEnd(booking.end, facilityState.day))}`
             }</small
           >`;
   const isQuickReturn = next?.path === 'back' && !hasDamagedUnit(booking);

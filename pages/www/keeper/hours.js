@@ -65,7 +65,10 @@ export function hoursPage() {
   return html`<main class="split">
       ${week}
       <section class="stack">
-        ${today}${special}${facilityRulesCard()}${deviceSections(() => alertsCard(`facility:${facilityState.id}`), deviceCard)}
+        ${today}${special}${facilityRulesCard()}${deviceSections(
+          () => alertsCard(`facility:${facilityState.id}`, { app: facilityState.isOperator ? undefined : 'keeper' }),
+          () => deviceCard(nothing, !facilityState.isOperator),
+        )}
       </section>
       ${
         draft

@@ -6,7 +6,7 @@ import { polledByKey } from '../shared/polling.js';
 import { addDays, formatMoney, errorMessage } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
 import { bookingOf, facilityState, refreshBookings, replaceBooking, goToDayList, bookingLabel } from './facility.js';
-import { relativeTime } from './times.js';
+import { relativeEnd, relativeTime } from './times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
@@ -115,7 +115,7 @@ function freePart(booking, wallClock, day) {
         ? ''
         : free.length
           ? texts.freeThatDay(
-              free.map(each => `${relativeTime(each.start, day)} – ${relativeTime(each.end, day)}`).join(' · '),
+              free.map(each => `${relativeTime(each.start, day)} – ${relativeEnd(each.end, day)}`).join(' · '),
             )
           : texts.nothingFree
     }

@@ -3,6 +3,7 @@ import { now } from '../shared/api.js';
 import { redraw, html, icon, nothing, showToast } from '../shared/render.js';
 import { nameOf } from '../shared/names.js';
 import { isHomeService, isStall } from '../shared/features.js';
+import { formatEnd, lastDay } from '../shared/end-time.js';
 import { formatTime, localDate, formatDay, errorMessage, commonTexts } from '../shared/i18n.js';
 import { contentOf, locker, readCells } from './cells.js';
 import {
@@ -51,9 +52,9 @@ const row = (booking, day) =>
   html`<tr>
     <td class="time">
       ${localDate(booking.start) < day ? '' : formatTime(booking.start)}–${
-        localDate(booking.end) > day
-          ? html`${formatTime(booking.end)}<small>${formatDay(localDate(booking.end))}</small>`
-          : formatTime(booking.end)
+        lastDay(booking.end) > day
+          ? html`${formatEnd(booking.end, () => '')}<small>${formatDay(lastDay(booking.end))}</small>`
+          : formatEnd(booking.end, () => '')
       }
     </td>
     <td>

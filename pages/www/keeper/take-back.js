@@ -15,7 +15,7 @@ import {
 } from './actions.js';
 import { bookingOf, facilityState, isToolBooking, goToDayList, bookingLabel } from './facility.js';
 import { dropPendingReturn, unitsOut } from './quick-return.js';
-import { relativeTime } from './times.js';
+import { relativeEnd } from './times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
@@ -208,7 +208,7 @@ export function takeBackPage(id, showsDamage) {
     <section class="card">
       <h2>
         ${bookingLabel(booking)}<small
-          >${residentLabel(booking)}${commonTexts.comma}${texts.dueBack(relativeTime(booking.end))}</small
+          >${residentLabel(booking)}${commonTexts.comma}${texts.dueBack(relativeEnd(booking.end))}</small
         >
       </h2>
       ${

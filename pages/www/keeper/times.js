@@ -1,5 +1,6 @@
 /// Formats times for a keeper: without the day if it is today, and with the weekday if it is soon.
 import { now } from '../shared/api.js';
+import { formatEnd } from '../shared/end-time.js';
 import { formatTime, localDate, formatDay, addDays, localTime, commonTexts } from '../shared/i18n.js';
 
 /** @param {string} day `2026-12-24` */
@@ -18,11 +19,18 @@ export const relativeTime = (at, day = localDate(now())) =>
   localDate(at) === day ? formatTime(at) : `${shortDay(localDate(at))} ${formatTime(at)}`;
 
 /**
+ * @param {string | number} end
+ * @param {string} [day] the day that is left out; default: today
+ */
+export const relativeEnd = (end, day = localDate(now())) =>
+  formatEnd(end, last => (last === day ? '' : shortDay(last)));
+
+/**
  * Formats a range of any length. Whole days have no times.
  * @param {{start: string, end: string}} span
  */
 export function spanText({ start, end }) {
   const [first, last] = [formatDay(localDate(start)), formatDay(localDate(Date.parse(end) - 1))];
   if (localTime(start) === '00:00' && localTime(end) === '00:00') return first === last ? first : `${first} – ${last}`;
-  return `${first} ${formatTime(start)} – ${first === last ? '' : `${formatDay(localDate(end))} `}${formatTime(end)}`;
+  return `${first} ${formatTime(start)} – ${formatEnd(end, () => (first === last ? '' : last))}`;
 }

@@ -51,9 +51,10 @@ const app = /** @type {const} */ (['resident', 'store', 'courier', 'keeper', 'cr
  * Renders the settings for notifications, text size, colours and language, and the logout button. Staff also get
  * the card of their login; residents have it under Me.
  * @param {import('./render.js').Template} [more] additional buttons
+ * @param {boolean} [hasAlerts] whether the page's list of alerts has the notifications and the email address
  */
-export const deviceCard = (more = nothing) =>
-  html`${app && hasRole(app) ? notifications(card => card.notificationsCard(app)) : nothing}
+export const deviceCard = (more = nothing, hasAlerts = false) =>
+  html`${app && hasRole(app) && !hasAlerts ? notifications(card => card.notificationsCard(app)) : nothing}
     <section class="card" aria-labelledby="device">
       <h2 id="device">${commonTexts.thisDevice}</h2>
       ${radioGroup(
@@ -87,5 +88,5 @@ export const deviceCard = (more = nothing) =>
         </button>
       </div>
     </section>
-    ${app === 'resident' ? nothing : staffEmail(card => card.staffEmailCard())}
+    ${app === 'resident' || hasAlerts ? nothing : staffEmail(card => card.staffEmailCard())}
     ${app === 'resident' ? nothing : account(card => card.accountCard())}`;

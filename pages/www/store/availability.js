@@ -1,7 +1,8 @@
 /// The page that sets the store to busy, paused or closed, and for how long.
 import { now } from '../shared/api.js';
 import { countdownDial, redraw, html, icon, nothing, showToast } from '../shared/render.js';
-import { formatTime, localDate, formatDay, errorMessage, commonTexts } from '../shared/i18n.js';
+import { formatEnd, unlessToday } from '../shared/end-time.js';
+import { errorMessage, commonTexts } from '../shared/i18n.js';
 import { changeAvailability, secondsTo, storeState } from './store-state.js';
 import { texts } from './texts.js';
 
@@ -12,10 +13,6 @@ const MINUTES = [15, 30, 60, 0];
 let chosenState = 'paused';
 let minutes = 15;
 
-/** @param {string} until */
-const formatUntil = until =>
-  localDate(until) === localDate(now()) ? formatTime(until) : `${formatDay(localDate(until))} ${formatTime(until)}`;
-
 /** The short availability label in the header. */
 export function stateName() {
   const availability = storeState.availability;
@@ -23,7 +20,7 @@ export function stateName() {
   if (availability.standing) return texts.states[availability.standing === 'retired' ? 'retired' : 'suspended'];
   if (availability.state === 'open') return availability.openNow ? texts.states.open : texts.outsideHours;
   return availability.until
-    ? texts.stateUntil(texts.states[availability.state], formatUntil(availability.until))
+    ? texts.stateUntil(texts.states[availability.state], formatEnd(availability.until, unlessToday))
     : texts.states[availability.state];
 }
 
@@ -63,7 +60,9 @@ export function statePage() {
         ? html`<section class="card now" aria-labelledby="state">
             <header class="head">
               <h2 id="state">${texts.states[availability.state]}</h2>
-              <p>${availability.until ? texts.opensByItself(formatUntil(availability.until)) : texts.untilYouOpen}</p>
+              <p>
+                ${availability.until ? texts.opensByItself(formatEnd(availability.until, unlessToday)) : texts.untilYouOpen}
+              </p>
               ${
                 availability.until
                   ? countdownDial(

@@ -62,6 +62,20 @@ export const offerBadges = (offer, more) =>
     ${wantsInvoice(offer) ? html`<span class="chip">${texts.invoiceWanted}</span>` : nothing}
   </p>`;
 
+const unlisted = lazyView(
+  () => import('./unlisted/summary.js'),
+  () => html``,
+);
+
+/**
+ * Describes an order for which the store only called a courier; undefined for any other.
+ * @param {Offer} offer
+ */
+export const courierOnlySummary = offer =>
+  offer.kind === 'counter' && offer.lines.every(line => line.sku === 'yike:unlisted')
+    ? unlisted(module => module.summary(offer))
+    : undefined;
+
 const ownDelivery = lazyView(
   () => import('./deliver/deliver.js'),
   () => html``,

@@ -4,7 +4,7 @@ import { many } from '../shared/texts/en.js';
 /** @type {typeof import('./zh.js').default} */
 export default {
   allBranches: 'All branches',
-  tabs: { orders: 'Orders', stock: 'Items', sales: 'Sales', settings: 'Settings' },
+  tabs: { orders: 'Orders', stock: 'Items', deals: 'Deals', sales: 'Sales', settings: 'Settings' },
   ofRounds: count => `Group buy orders: ${count}`,
   showRounds: 'Show each',
   views: {

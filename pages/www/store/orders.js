@@ -4,7 +4,16 @@ import { countdownDial, redraw, html, icon, nothing, repeat, modal, showToast } 
 import { itemPicture } from '../shared/goods.js';
 import { allowSound, isSoundEnabled } from '../shared/sound.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
-import { bagCodeView, cardActions, orderDialog, courierState, offerBadges, sheets, withSheets } from './card.js';
+import {
+  bagCodeView,
+  cardActions,
+  courierOnlySummary,
+  orderDialog,
+  courierState,
+  offerBadges,
+  sheets,
+  withSheets,
+} from './card.js';
 import { respondToOffer, dueText, inState, isSending, pieces, titleOf } from './offers.js';
 import { amountOf, lineName, secondsTo, storeState } from './store-state.js';
 import { lookUpItem } from './item-search.js';
@@ -238,9 +247,12 @@ function packingCard(offer) {
       )}
     </header>
     ${offerBadges(offer, delivery?.state === 'at_pickup' ? courierState(delivery) : nothing)}
-    <ul class="list items">
-      ${toPack(offer).map(packingRow)}
-    </ul>
+    ${
+      courierOnlySummary(offer) ??
+      html`<ul class="list items">
+        ${toPack(offer).map(packingRow)}
+      </ul>`
+    }
     <div class="row wrap">${bagCodeView(offer, 'say')}</div>
     ${cardActions(offer, html`<button class="go" ?disabled=${isSending(offer)} @click=${() => markReady(offer)}>${texts.ready}</button>`)}
   </article>`;

@@ -6,7 +6,7 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   allBranches: 'Todas as lojas',
-  tabs: { orders: 'Encomendas', stock: 'Artigos', sales: 'Vendas', settings: 'Definições' },
+  tabs: { orders: 'Encomendas', stock: 'Artigos', deals: 'Promos', sales: 'Vendas', settings: 'Definições' },
   ofRounds: count => `Encomendas em grupo: ${count}`,
   showRounds: 'Mostrar todas',
   views: {

@@ -6,7 +6,8 @@ import { deviceCard } from '../shared/device.js';
 import { html, icon, nothing } from '../shared/render.js';
 import { allowSound, playRing } from '../shared/sound.js';
 import { topDown } from '../shared/top-down.js';
-import { cloudPrinterCard, testPages } from './cloud-printer/card.js';
+import { cloudPrinterPart } from './cloud-printer/card.js';
+import { cloudPrinter } from './cloud-printer/status.js';
 import { texts as cloudTexts } from './cloud-printer/texts.js';
 import { hasCloudPrinter, managesAlerts, printer, setPrinter, tickets } from './printing.js';
 import { storeState } from './store-state.js';
@@ -15,11 +16,12 @@ import { texts } from './texts.js';
 
 const WIDTHS = /** @type {const} */ ([58, 80]);
 
-const printingSections = topDown();
+const sections = topDown();
+/** Read once, so that unticking the setting does not fold it away. */
+const printsOnAccept = printer().onAccept;
 
-const printerCard = () =>
-  html`<section class="card" aria-labelledby="printing">
-    <h2 id="printing">${ticketTexts.printing}</h2>
+const browserPrinting = () =>
+  html`<div class="stack">
     <fieldset class="row wrap">
       <legend>${ticketTexts.paper}</legend>
       ${WIDTHS.map(
@@ -49,31 +51,55 @@ const printerCard = () =>
     <button @click=${() => runAction('print', async () => (await tickets()).printTest(printer().width))}>
       ${ticketTexts.testPrint}
     </button>
+  </div>`;
+
+/** Where a cloud printer is offered, printing through the browser is folded away unless it is in use. */
+function printerCard() {
+  const cloudPart = managesAlerts() ? cloudPrinterPart() : nothing;
+  return html`<section class="card" aria-labelledby="printing">
+    <h2 id="printing">${ticketTexts.printing}</h2>
+    ${
+      cloudPart === nothing
+        ? browserPrinting()
+        : html`${cloudPart}
+            <details class="more-actions" ?open=${printsOnAccept && !hasCloudPrinter()}>
+              <summary>${ticketTexts.fromDevice}</summary>
+              ${browserPrinting()}
+            </details>`
+    }
   </section>`;
+}
 
-const alertCards = () =>
-  managesAlerts() ? html`${cloudPrinterCard()}${alertsCard(`store:${storeState.id}`, testPages)}` : nothing;
+const reloadPrinter = () => cloudPrinter().reload();
 
-export const settingsPage = () =>
-  html`<main class="split">
-      <section class="stack">
-        ${deviceCard(
-          html`<button
-            @click=${async () => {
-              await allowSound();
-              playRing();
-            }}
-          >
-            ${icon('sound')}${texts.tryBell}
-          </button>`,
-        )}
-      </section>
-      <section class="stack">${printingSections(alertCards, printerCard)}</section>
+/** An operator's own addresses do not reach the store. */
+const alerts = () =>
+  managesAlerts()
+    ? alertsCard(`store:${storeState.id}`, { app: storeState.isStaff ? 'store' : undefined, afterTest: reloadPrinter })
+    : nothing;
+
+const isAlerted = () => storeState.isStaff && managesAlerts();
+
+const soundButton = () =>
+  html`<button
+    @click=${async () => {
+      await allowSound();
+      playRing();
+    }}
+  >
+    ${icon('sound')}${texts.tryBell}
+  </button>`;
+
+export function settingsPage() {
+  const [alertList, printing, device] = sections(alerts, printerCard, () => deviceCard(soundButton(), isAlerted()));
+  return html`<main class="split">
+      <section class="stack">${alertList}${printing}</section>
+      <section class="stack">${device}</section>
     </main>
     ${dialogView()}`;
+}
 
-/** An operator's own addresses do not reach the store, so an operator gets the settings instead. */
 export const storeAlertsPage = () =>
-  storeState.isStaff
-    ? html`${alertsPage('store', `store:${storeState.id}`, alertCards)}${dialogView()}`
+  isAlerted()
+    ? html`${alertsPage('store', `store:${storeState.id}`, { card: printerCard, reload: reloadPrinter })}${dialogView()}`
     : settingsPage();

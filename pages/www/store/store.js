@@ -20,7 +20,8 @@ import { texts } from './texts.js';
 const TABS = /** @type {const} */ ([
   ['orders', 'bell', ['', 'coming', 'history']],
   ['stock', 'shelf', ['stock']],
-  ['sales', 'till', ['sales', 'sold', 'rounds', 'coupons', 'ratings']],
+  ['deals', 'card', ['rounds', 'coupons']],
+  ['sales', 'till', ['sales', 'sold', 'ratings']],
   ['settings', 'user', ['settings', 'handling', 'hours', 'store', 'link']],
 ]);
 

@@ -3,7 +3,15 @@ import { isRunning, runAction } from '../shared/forms.js';
 import { html, nothing, redraw, showToast } from '../shared/render.js';
 import { lazyView, queueImport } from '../shared/lazy.js';
 import { errorMessage, commonTexts } from '../shared/i18n.js';
-import { bagCodeView, cardActions, orderButtons, courierState, offerBadges, withSheets } from './card.js';
+import {
+  bagCodeView,
+  cardActions,
+  courierOnlySummary,
+  orderButtons,
+  courierState,
+  offerBadges,
+  withSheets,
+} from './card.js';
 import { awaited, dueText, inState, pieces, titleOf } from './offers.js';
 import {
   dismissCancelled,
@@ -70,14 +78,17 @@ export function waitingCard(offer) {
   const isPickup = offer.fulfilment === 'pickup';
   const pickupText =
     isPickup || !seesDeliveries() ? dueText(offer) : delivery?.courierName && texts.courier(delivery.courierName);
+  const summary = courierOnlySummary(offer);
   const isStranded = !isPickup && delivery && isOverdue(delivery);
   return html`<article class="card ${isStranded ? 'warn' : ''}" aria-labelledby="ready-${offer.id}">
     <header class="row wrap">
       <h3 class="no grow" id="ready-${offer.id}">${titleOf(offer)}</h3>
       ${isPickup ? html`<span class="chip">${texts.forCollection}</span>` : courierState(delivery)}
     </header>
-    <p>${[pickupText, commonTexts.pieces(pieces(offer.acceptedLines ?? offer.lines))].filter(Boolean).join(' · ')}</p>
-    ${offerBadges(offer)}${isStranded ? html`<p class="hot" role="alert">${texts.noCourierHelp}</p>` : nothing}${bagCodeView(offer, 'mid')}
+    <p>
+      ${[pickupText, !summary && commonTexts.pieces(pieces(offer.acceptedLines ?? offer.lines))].filter(Boolean).join(' · ')}
+    </p>
+    ${summary}${offerBadges(offer)}${isStranded ? html`<p class="hot" role="alert">${texts.noCourierHelp}</p>` : nothing}${bagCodeView(offer, 'mid')}
     ${
       isStranded && !awaited.has(delivery.deliveryId)
         ? html`<button

@@ -1,13 +1,13 @@
 /// Chinese texts. en.js has the same keys.
 export default {
   allBranches: '全部门店',
-  tabs: { orders: '订单', stock: '商品', sales: '营业', settings: '设置' },
+  tabs: { orders: '订单', stock: '商品', deals: '营销', sales: '经营', settings: '设置' },
   ofRounds: (/** @type {number} */ count) => `团购订单 ${count} 单`,
   showRounds: '逐单显示',
   views: {
     sold: '一刻售出商品',
     '': '当前订单',
-    coming: '后续订单',
+    coming: '预订单',
     history: '历史订单',
     sales: '销售与结算',
     rounds: '团购',

@@ -1,6 +1,7 @@
 /// The page behind an order's tracking link. It needs no login: the token in the URL's fragment names the order.
 import { ApiError, now, requestJson } from '../shared/api.js';
 import { directionsButton, mapAppDialog } from '../shared/directions.js';
+import { formatEnd, unlessToday } from '../shared/end-time.js';
 import { commonTexts, errorMessage, formatCode, formatMoney, formatTime } from '../shared/i18n.js';
 import { inLanguage, storeNameIn } from '../shared/names.js';
 import { languageSwitch } from '../shared/languages.js';
@@ -82,7 +83,7 @@ function timeLine(order) {
   const { arrivedAt, collectBy, endedAt, expectedAt, window } = order;
   if (endedAt) return moment(endedAt);
   if (arrivedAt && order.deliveryState === 'at_dropoff' && !order.lockerName) return texts.since(formatTime(arrivedAt));
-  if (collectBy) return texts.collectBy(moment(collectBy));
+  if (collectBy) return texts.collectBy(formatEnd(collectBy, unlessToday));
   if (window && !order.pickedUpAt && !order.delayed) return texts.between(moment(window.start), formatTime(window.end));
   return expectedAt && isExpected(order) ? (order.delayed ? texts.delayed : texts.expected)(moment(expectedAt)) : '';
 }

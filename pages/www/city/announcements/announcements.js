@@ -2,6 +2,7 @@
 import { texts as statementTexts } from '../../shared/statement/texts.js';
 import { now, requestWithRetry } from '../../shared/api.js';
 import { openFormDialog } from '../../shared/forms.js';
+import { formatEnd } from '../../shared/end-time.js';
 import { commonTexts, errorMessage, formatDay, formatTime, language, localDate } from '../../shared/i18n.js';
 import { paged, getJson, pageOf } from '../../shared/lists.js';
 import { polledByKey } from '../../shared/polling.js';
@@ -67,7 +68,7 @@ function card(announcement, channels) {
     <div>${wording?.text.split('\n').map(line => html`<p>${line}</p>`)}</div>
     <p class="soft">
       ${audiences.map(name => texts.audiences[name]).join(commonTexts.comma)} · ${dayAndTime(startsAt)} –
-      ${dayAndTime(endsAt)}
+      ${formatEnd(endsAt)}
     </p>
     ${progress(announcement)}
     <div class="row wrap">

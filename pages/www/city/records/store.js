@@ -1,6 +1,7 @@
 /// A store's record: today's figures, its latest orders and sales, and its details.
 import { requestWithRetry, now } from '../../shared/api.js';
 import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
+import { formatEnd, unlessToday } from '../../shared/end-time.js';
 import { addDays, commonTexts, formatClock, formatLongDay, localDate } from '../../shared/i18n.js';
 import { lazyView, linePlaceholder } from '../../shared/lazy.js';
 import { pageOf } from '../../shared/lists.js';
@@ -10,7 +11,7 @@ import { cachedResource } from '../../shared/polling.js';
 import { html, nothing } from '../../shared/render.js';
 import { formatCount, totalsCard } from '../../shared/table/table.js';
 import { urlState, viewLink } from '../../shared/url-state.js';
-import { averageTime, punctuality, timeText, today } from '../figures.js';
+import { averageTime, punctuality, today } from '../figures.js';
 import { awaitsDecision } from '../kinds.js';
 import { organisationName, overviewOf, recordLink } from '../lists.js';
 import { callButton, factList, titledCard } from './layout.js';
@@ -173,7 +174,7 @@ export function storeOverview(opened) {
       store.unattended && texts.machine,
       addressOf(store),
       availability.standingReason,
-      availability.until && texts.until(timeText(availability.until)),
+      availability.until && texts.until(formatEnd(availability.until, unlessToday)),
       store.registeredAt && texts.since(formatLongDay(localDate(store.registeredAt))),
     ]
       .filter(Boolean)

@@ -4,6 +4,7 @@ import { city } from '../../shared/city.js';
 import { askToCancel } from '../../shared/desk/cancellation.js';
 import { changeTime, remediesCards, remedy, textsFor } from '../../shared/desk/remedies.js';
 import { texts as deskTexts } from '../../shared/desk/texts.js';
+import { formatEnd, unlessToday } from '../../shared/end-time.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { polledByKey } from '../../shared/polling.js';
@@ -98,7 +99,7 @@ export function bookingPage(id) {
     back,
     title: bookedNames(booking),
     chip: stateChip(texts.states[booking.state], isWaiting(booking) ? 'hot' : isLive(booking) ? '' : 'off'),
-    subtitle: `${timeText(booking.start)} – ${timeText(booking.end)}`,
+    subtitle: `${timeText(booking.start)} – ${formatEnd(booking.end, unlessToday)}`,
     main: html`${remediesCards(desk, keepersSteps(desk))}${adjustmentsCard(`/v1/bookings/${id}`, source.reload, () => facilityName)}`,
     side: titledCard(
       deskTexts.booking,

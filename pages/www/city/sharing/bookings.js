@@ -1,5 +1,6 @@
 /// The bookings of one day.
-import { formatTime, localDate } from '../../shared/i18n.js';
+import { formatEnd, unlessToday } from '../../shared/end-time.js';
+import { localDate } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html } from '../../shared/render.js';
 import { dataTable, noValue, stateChip } from '../../shared/table/table.js';
@@ -40,7 +41,7 @@ const COLUMNS = [
     label: texts.time,
     sortBy: row => Date.parse(row.start),
     cell: ({ start, end }) =>
-      `${timeText(start)} – ${localDate(start) === localDate(end) ? formatTime(end) : timeText(end)}`,
+      `${timeText(start)} – ${formatEnd(end, day => (day === localDate(start) ? '' : unlessToday(day)))}`,
   },
   { label: texts.resident, cell: row => row.residentName || noValue },
   { name: 'facility', label: texts.facility, sortBy: facilityName, cell: facilityName },

@@ -2,6 +2,7 @@
 import { now } from '../../shared/api.js';
 import { chooser } from '../../shared/forms.js';
 import { itemPicture } from '../../shared/goods.js';
+import { formatEnd, unlessToday } from '../../shared/end-time.js';
 import { formatTime, localDate } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, icon, nothing } from '../../shared/render.js';
@@ -109,8 +110,8 @@ const waitingRow = booking =>
         >${[
           booking.residentName,
           booking.state === 'overdue'
-            ? texts.wasDue(timeText(booking.end))
-            : texts.answerBy(timeText(booking.decideBy ?? booking.start)),
+            ? texts.wasDue(formatEnd(booking.end, unlessToday))
+            : texts.answerBy(formatEnd(booking.decideBy ?? booking.start, unlessToday)),
         ]
           .filter(Boolean)
           .join(' · ')}</small

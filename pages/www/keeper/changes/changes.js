@@ -6,7 +6,7 @@ import { decidedBy, earningsChange, findDetails, findLine, watchNotices } from '
 import { texts as noticeTexts } from '../../shared/notices/texts.js';
 import { facilityState, resourceName } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
-import { relativeTime } from '../times.js';
+import { relativeEnd } from '../times.js';
 import { texts } from './texts.js';
 
 export { noticesView } from '../../shared/notices/notices.js';
@@ -42,7 +42,7 @@ async function notice(id, what, why, money) {
   const { lines, start, end, residentName } = booking;
   const name = [
     lines.map(line => resourceName(line.resourceId)).join(' + '),
-    `${formatDay(localDate(start))} ${formatTime(start)}–${relativeTime(end, localDate(start))}`,
+    `${formatDay(localDate(start))} ${formatTime(start)}–${relativeEnd(end, localDate(start))}`,
     residentName,
   ];
   return {

@@ -2,15 +2,8 @@
 import { WallClock } from '../../resident/borrow/times.js';
 import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { connection } from '../../shared/connection.js';
-import {
-  addDays,
-  commonTexts,
-  errorMessage,
-  formatDay,
-  formatMoney,
-  formatTime,
-  localDate,
-} from '../../shared/i18n.js';
+import { formatEnd } from '../../shared/end-time.js';
+import { addDays, commonTexts, errorMessage, formatMoney } from '../../shared/i18n.js';
 import { pageOf } from '../../shared/lists.js';
 import { nameOf } from '../../shared/names.js';
 import { polledByKey } from '../../shared/polling.js';
@@ -46,9 +39,6 @@ const searches = polledByKey(
   60,
 );
 const settledName = settledText();
-
-/** @param {string} at */
-const dueText = at => `${formatDay(localDate(at))} ${formatTime(at)}`;
 
 /** The request without a new borrower, whose details do not change the preview. */
 function loanRequest() {
@@ -144,10 +134,10 @@ function unitRow(unitId, planned) {
     ${resourceIllustration(tool)}<span class="grow"
       ><b>${nameOf(tool)}</b
       ><small class="line"
-        ><span class="unit-label">${unit.code}</span> ${end && !refusal ? texts.due(dueText(end)) : ''}</small
+        ><span class="unit-label">${unit.code}</span> ${end && !refusal ? texts.due(formatEnd(end)) : ''}</small
       >${planned?.warnings.map(code => html`<small class="line hot">${warnings[code] ?? code}</small>`)}${
         refusal ? html`<small class="line hot" role="alert">${refusalText(refusal)}</small>` : nothing
-      }${latestEnd ? html`<button type="button" @click=${lendEarlier}>${texts.dueEarlier(dueText(latestEnd))}</button>` : nothing}</span
+      }${latestEnd ? html`<button type="button" @click=${lendEarlier}>${texts.dueEarlier(formatEnd(latestEnd))}</button>` : nothing}</span
     ><button type="button" class="plain square" aria-label=${texts.remove(nameOf(tool))} @click=${remove}>
       ${icon('close')}
     </button>

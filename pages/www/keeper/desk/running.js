@@ -1,6 +1,7 @@
 /// The dialogs for a running loan: renewing it, and calling its borrower.
 import { requestJson, requestWithRetry } from '../../shared/api.js';
-import { errorMessage, formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
+import { formatEnd } from '../../shared/end-time.js';
+import { errorMessage, formatMoney } from '../../shared/i18n.js';
 import { formatPhone } from '../../shared/phone.js';
 import { polledByKey } from '../../shared/polling.js';
 import { refusalText } from '../../shared/refusal.js';
@@ -23,9 +24,6 @@ addEventListener('hashchange', () => {
 const responses = polledByKey(key => requestJson('GET', key.split(' ')[0] ?? ''), 300);
 const read = (/** @type {string} */ path) => responses(`${path} ${visit}`);
 
-/** @param {string} at */
-const dueText = at => `${formatDay(localDate(at))} ${formatTime(at)}`;
-
 /** @param {unknown} failure */
 const waiting = failure =>
   failure ? html`<p class="wrong" role="alert">${errorMessage(failure)}</p>` : html`<p class="ghost"></p>`;
@@ -39,7 +37,7 @@ const renew = ({ bookingId }, renewal) =>
     bookingId,
     async () => {
       replaceBooking(await requestWithRetry('POST', `/v1/bookings/${bookingId}/renew`, renewal));
-      showToast(texts.renewed(dueText(renewal.end)));
+      showToast(texts.renewed(formatEnd(renewal.end)));
       goToDayList();
       refreshBookings().catch(() => {});
     },
@@ -61,7 +59,7 @@ function renewalPart(booking, { end, fee, renewalsLeft, refusal }) {
   return html`${renewalsLeft ? nothing : html`<p class="soft">${texts.noneLeft}</p>`}
     <p class="wrong" role="alert">${error}</p>
     <button class="go big" ?disabled=${isBusy} @click=${() => renew(booking, paid)}>
-      ${texts.renewUntil(dueText(end))}${fee.amount ? ` · ${texts.cash(formatMoney(fee))}` : ''}
+      ${texts.renewUntil(formatEnd(end))}${fee.amount ? ` · ${texts.cash(formatMoney(fee))}` : ''}
     </button>
     ${fee.amount ? html`<button ?disabled=${isBusy} @click=${() => renew(booking, waived)}>${texts.renewFree}</button>` : nothing}`;
 }

@@ -1,4 +1,6 @@
 /// Chinese texts.
+import { spaced } from '../../shared/spaced.js';
+
 export default {
   newLoan: '借出登记',
   onShelf: '在架工具',
@@ -22,7 +24,7 @@ export default {
   due: (/** @type {string} */ time) => `${time} 前归还`,
   dueEarlier: (/** @type {string} */ time) => `改为 ${time} 前归还`,
   checkOut: (/** @type {number} */ count) => `借出 ${count} 件工具`,
-  lent: (/** @type {string} */ name) => `已借给${name}`,
+  lent: (/** @type {string} */ name) => spaced`已借给${name}`,
   noPrice: '免费，无押金',
   cash: (/** @type {string} */ sum) => `收现金 ${sum}`,
   withDeposit: (/** @type {string} */ sum) => `含押金 ${sum}。`,
@@ -59,7 +61,7 @@ export default {
   edit: '修改',
   groups: '所属人群',
   erase: '删除',
-  eraseTitle: (/** @type {string} */ name) => `删除${name}的记录？`,
+  eraseTitle: (/** @type {string} */ name) => spaced`删除${name}的记录？`,
   eraseMeans: '姓名和号码将被永久删除，以往的借用记录会匿名保留。',
   eraseCancels: (/** @type {number} */ count) => `同时会免费取消 ${count} 个尚未开始的预约。`,
   erased: '已删除',

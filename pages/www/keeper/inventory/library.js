@@ -1,6 +1,7 @@
 /// The inventory of a tool library: a search, the categories, and each tool's units with their states.
 import { scanButton } from '../../shared/camera-scan.js';
-import { formatDate, localDate } from '../../shared/i18n.js';
+import { lastDay } from '../../shared/end-time.js';
+import { formatDate } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, icon, live, nothing, redraw } from '../../shared/render.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
@@ -64,7 +65,7 @@ const pieceCard = ({ code, state, loan }) =>
       loan
         ? html`<a href="#/booking/${loan.bookingId}"
             >${loan.residentName ?? keeperTexts.resident} ·
-            ${state === 'overdue' ? texts.states.overdue : texts.due(formatDate(localDate(loan.end)))}</a
+            ${state === 'overdue' ? texts.states.overdue : texts.due(formatDate(lastDay(loan.end)))}</a
           >`
         : html`<small>${facilityState.isOperator && state === 'shelf' ? '' : texts.states[state]}</small>`
     }

@@ -1,4 +1,6 @@
 /// Chinese texts.
+import { spaced } from '../../shared/spaced.js';
+
 export default {
   search: '名称、标签编号或分类',
   allTools: '全部工具',
@@ -6,7 +8,7 @@ export default {
   categories: '分类',
   categoriesHint: '多个分类用逗号分隔。',
   moreCategories: (/** @type {number} */ count) => `其余 ${count} 个分类`,
-  andMore: (/** @type {string} */ first, /** @type {number} */ count) => `${first}等 ${count + 1} 类`,
+  andMore: (/** @type {string} */ first, /** @type {number} */ count) => spaced`${first}等 ${count + 1} 类`,
   tools: (/** @type {number} */ count) => `${count} 种工具`,
   units: (/** @type {number} */ count) => `${count} 件`,
   states: { all: '全部', out: '借出', overdue: '逾期', damaged: '损坏', shelf: '在架' },
@@ -16,7 +18,7 @@ export default {
   byTheHour: '按小时',
   tool: '工具',
   of: (/** @type {number} */ count) => `/ ${count}`,
-  unitsOf: (/** @type {string} */ name) => `${name}的各件`,
+  unitsOf: (/** @type {string} */ name) => spaced`${name}的各件`,
   due: (/** @type {string} */ day) => `${day}到期`,
   showMore: (/** @type {number} */ count) => `再显示 ${count} 种`,
   nothing: '没有符合条件的工具。',

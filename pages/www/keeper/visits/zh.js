@@ -1,9 +1,11 @@
 /// Chinese texts.
+import { spaced } from '../../shared/spaced.js';
+
 export default {
   leave: '我出发了',
   takeOver: '改由我去',
   leaveFrom: (/** @type {string} */ time) => `${time} 起可以出发，出发后能看到地址。`,
-  onTheWay: (/** @type {string} */ name, /** @type {string} */ time) => `${name || '同事'}已于 ${time} 出发。`,
+  onTheWay: (/** @type {string} */ name, /** @type {string} */ time) => spaced`${name || '同事'}已于 ${time} 出发。`,
   call: '打电话',
   arrived: '已上门',
   arrivedWithCash: (/** @type {string} */ sum) => `已上门，已收 ${sum}`,

@@ -5,6 +5,7 @@ import { redraw, html, nothing } from '../../shared/render.js';
 import { isHomeService, isStall } from '../../shared/features.js';
 import { nameOf } from '../../shared/names.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
+import { formatEnd } from '../../shared/end-time.js';
 import { addDays, formatDay, formatTime, localDate, commonTexts } from '../../shared/i18n.js';
 import { facilityState, today } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
@@ -31,6 +32,8 @@ import { texts } from './texts.js';
 const MAX_STAYS = 2;
 /** If the tools have more units than this, only those with a booking in the week get a row. */
 const FEW_UNITS = 30;
+/** If those rows are still more than a few, this many show at first. */
+const FIRST_ROWS = 10;
 /** The capacity of a room for which none was set. */
 const NO_LIMIT = 10_000;
 /**
@@ -47,7 +50,7 @@ const LOOKS = {
   no_show: 'ended',
 };
 
-/** @type {Set<string>} the cells that show all their bookings */
+/** @type {Set<string>} the cells that show all their bookings, and the groups that show all their rows */
 const expanded = new Set();
 
 /**
@@ -70,7 +73,7 @@ const rangeOf = ({ start, end, state }) => ({
 const rangeText = ({ start, end }) =>
   localDate(start) === localDate(end - 1)
     ? `${formatTime(start)}–${formatTime(end)}`
-    : [start, end].map(at => `${shortDay(localDate(at))} ${formatTime(at)}`).join(' – ');
+    : `${shortDay(localDate(start))} ${formatTime(start)} – ${formatEnd(end, shortDay)}`;
 
 /**
  * @param {Week} week
@@ -163,6 +166,21 @@ const stayButton = (stay, selectedId) =>
   </button>`;
 
 /**
+ * @param {string} key the cell or group that it expands
+ * @param {number} count
+ */
+const moreButton = (key, count) =>
+  html`<button
+    class="stay more"
+    @click=${() => {
+      expanded.add(key);
+      redraw();
+    }}
+  >
+    ${texts.more(count)}
+  </button>`;
+
+/**
  * Joins the days that one stay spans.
  * @param {Day[]} days
  * @param {Stay[]} stays
@@ -201,15 +219,7 @@ function row(week, days, resource, unit) {
         stayButton(stay, week.selectedId),
       )}${
         shown.length < all.length
-          ? html`<button
-              class="stay more"
-              @click=${() => {
-                expanded.add(key);
-                redraw();
-              }}
-            >
-              ${texts.more(all.length - shown.length)}
-            </button>`
+          ? moreButton(key, all.length - shown.length)
           : !all.length && day.end > now()
             ? html`<button
                 class="stay vacant"
@@ -261,12 +271,21 @@ export function weekTable(week, facility) {
             .filter(unit => !unit.retired && (!isLarge || bookedUnits.has(unit.unitId)))
             .map(unit => row(week, days, resource, unit)),
     );
+    const shown = isLarge && rows.length > FEW_UNITS && !expanded.has(title) ? rows.slice(0, FIRST_ROWS) : rows;
     return rows.length || isLarge
       ? html`<tbody>
           <tr class="group">
             <th colspan="8" scope="rowgroup">${isLarge ? texts.bookedTools(rows.length) : title}</th>
           </tr>
-          ${rows}
+          ${shown}
+          ${
+            shown.length < rows.length
+              ? html`<tr>
+                  <th>${moreButton(title, rows.length - shown.length)}</th>
+                  <td colspan="7"></td>
+                </tr>`
+              : nothing
+          }
         </tbody>`
       : nothing;
   };

@@ -5,6 +5,7 @@ import { redraw, html, icon, nothing, showToast } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
 import { nameOf } from '../../shared/names.js';
 import { polledByKey } from '../../shared/polling.js';
+import { lastDay } from '../../shared/end-time.js';
 import { addDays, errorMessage, formatDate, formatTime, localDate, commonTexts } from '../../shared/i18n.js';
 import { fetchAll, pageOf } from '../../shared/lists.js';
 import { approve, isRunning, isSeriesRequest, runAction } from '../actions.js';
@@ -122,7 +123,9 @@ function nextToday() {
   const due = [
     ...facilityState.overdue,
     ...(facilityState.bookings ?? [])
-      .filter(each => ['confirmed', 'in_use'].includes(each.state) && localDate(dueAt(each)) === today())
+      .filter(({ state, start, end }) =>
+        state === 'confirmed' ? localDate(start) === today() : state === 'in_use' && lastDay(end) === today(),
+      )
       .sort((one, other) => Date.parse(dueAt(one)) - Date.parse(dueAt(other))),
   ].slice(0, MAX_NEXT);
   return html`<section class="card">

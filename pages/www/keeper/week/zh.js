@@ -1,4 +1,6 @@
 /// Chinese texts.
+import { spaced } from '../../shared/spaced.js';
+
 export default {
   previous: '上一周',
   next: '下一周',
@@ -22,5 +24,5 @@ export default {
   until: '结束时间',
   wholeDays: '不填表示全天',
   sameDay: '不填表示同一天',
-  unblock: (/** @type {string} */ what) => `恢复${what}的预约？`,
+  unblock: (/** @type {string} */ what) => spaced`恢复${what}的预约？`,
 };

@@ -9,7 +9,7 @@ import { addDays, localDate, startOfDay, formatCode, formatMoney, commonTexts } 
 import { tryAction, actionState } from '../shared/action.js';
 import { me } from '../shared/frame.js';
 import { cachedGet, refresh, loadErrorOf, withData } from '../shared/cache.js';
-import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
+import { dayAndSpan, dayAndEnd, dayAndTime } from '../shared/time-text.js';
 import { withWalk } from './about.js';
 import { saveCalendarFile } from './calendar-file.js';
 import { opensLock } from './code-kind.js';
@@ -128,10 +128,10 @@ function deskHint(booking) {
   const facility = booking.byDays && cachedGet(`/v1/facilities/${booking.facilityId}`);
   const closing = facility && openings(facility.hours, useFacilityClock(facility), localDate(booking.start)).pop()?.[1];
   if (closing && booking.state === 'confirmed')
-    return texts.arriveBy(dayAndTime(Math.min(closing, startOfDay(addDays(localDate(booking.start), 1)) - MINUTE)));
+    return texts.arriveBy(dayAndEnd(Math.min(closing, startOfDay(addDays(localDate(booking.start), 1)) - MINUTE)));
   const waits = Math.min(...resourcesOf(booking).map(resource => resource?.rules.noShowMinutes ?? 30));
   return booking.state === 'confirmed'
-    ? texts.arriveBy(dayAndTime(Math.min(Date.parse(booking.start) + waits * 60_000, Date.parse(booking.end))))
+    ? texts.arriveBy(dayAndEnd(Math.min(Date.parse(booking.start) + waits * 60_000, Date.parse(booking.end))))
     : texts.atDesk;
 }
 
@@ -174,7 +174,7 @@ export function codeCard(booking) {
 function steps(booking, facility) {
   const access = accessOf(booking);
   const resources = resourcesOf(booking);
-  const end = dayAndTime(booking.end);
+  const end = dayAndEnd(booking.end);
   const isAttended = resources.some(resource => isStall(resource) || isCareSlot(resource));
   /** @type {[string, string][]} */
   const all = [

@@ -11,7 +11,7 @@ import { tryAction, actionState, actionError } from '../shared/action.js';
 import { agentScript, me } from '../shared/frame.js';
 import { cachedGet, loadErrorOf, withData } from '../shared/cache.js';
 import { payingPage } from '../shared/wallet.js';
-import { dayAndSpan, minutesTo, dayAndTime } from '../shared/time-text.js';
+import { dayAndSpan, minutesTo, dayAndEnd } from '../shared/time-text.js';
 import { facilityLabel } from './about.js';
 import {
   amountDue,
@@ -107,7 +107,7 @@ function heldCard(booking) {
       <p>${dayAndSpan(booking.start, booking.end)}</p>
       ${left > 60 ? nothing : countdownDial(left / 15, left, commonTexts.minutes)}
     </header>
-    ${left > 60 ? html`<p>${texts.confirmBy(dayAndTime(booking.heldUntil ?? now()))}</p>` : nothing}${
+    ${left > 60 ? html`<p>${texts.confirmBy(dayAndEnd(booking.heldUntil ?? now()))}</p>` : nothing}${
       booking.sign ? html`<p class="written"><small>${texts.sign}</small>${booking.sign}</p>` : nothing
     }
     ${
@@ -282,7 +282,7 @@ function stateCard(booking) {
   if (booking.state === 'requested') {
     return html`<p class="note">
       ${icon('clock')}<span
-        >${texts.waitsForKeeper(booking.decideBy ? dayAndTime(booking.decideBy) : '')}${
+        >${texts.waitsForKeeper(booking.decideBy ? dayAndEnd(booking.decideBy) : '')}${
           booking.presentTime
             ? html`<small class="line"
                 >${texts.untilThenYours(

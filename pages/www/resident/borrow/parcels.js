@@ -7,7 +7,7 @@ import { tryAction, actionState, submitHandler, actionError } from '../shared/ac
 import { textField } from '../shared/form.js';
 import { agentScript, me } from '../shared/frame.js';
 import { cachedGet, refresh, withFullList, pagedList } from '../shared/cache.js';
-import { dayAndTime } from '../shared/time-text.js';
+import { dayAndEnd, dayAndTime } from '../shared/time-text.js';
 import { openHoldsPath } from '../shared/under-way.js';
 import { myBookingsLink } from './find.js';
 import { facilityNameOf } from './listing/listing.js';
@@ -123,7 +123,7 @@ function card(hold) {
     <article class="card">
       <h2>
         ${nextStepText(hold, code)}<small
-          >${facilityNameOf(hold)}${hold.endsAt ? ` · ${texts.until(dayAndTime(hold.endsAt))}` : ''}</small
+          >${facilityNameOf(hold)}${hold.endsAt ? ` · ${texts.until(dayAndEnd(hold.endsAt))}` : ''}</small
         >
       </h2>
       ${

@@ -10,7 +10,7 @@ import { refundedFor } from '../order/money/refunded.js';
 import { texts as moneyTexts } from '../order/money/texts.js';
 import { texts as orderTexts } from '../order/texts.js';
 import { cachedGet } from '../shared/cache.js';
-import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
+import { dayAndSpan, dayAndEnd } from '../shared/time-text.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./feed.js').Change['data']} Data */
@@ -158,7 +158,7 @@ const SENTENCES = {
     ...refusalSentences({ ...cachedGet(`/v1/bookings/${bookingId}`)?.refused, reason }),
   ],
   'booking.changed.v1': ({ reason, end }) => [
-    reason === 'closed' ? texts.dueLater(dayAndTime(end)) : reason === 'move_refused' ? texts.moveRefused : texts.moved,
+    reason === 'closed' ? texts.dueLater(dayAndEnd(end)) : reason === 'move_refused' ? texts.moveRefused : texts.moved,
   ],
   'booking.corrected.v1': ({ bookingId, reason, at }) => [
     reason === 'available_again'

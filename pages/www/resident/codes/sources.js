@@ -8,7 +8,7 @@ import { expectedAt, formatMoment } from '../orders.js';
 import { me } from '../shared/frame.js';
 import { cachedGet, loadErrorOf } from '../shared/cache.js';
 import { storeNameOf } from '../shared/order-store.js';
-import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
+import { dayAndSpan, dayAndEnd, dayAndTime } from '../shared/time-text.js';
 import { openBookingsPath, openHoldsPath } from '../shared/under-way.js';
 import { texts } from './texts.js';
 
@@ -94,7 +94,7 @@ function cellCode(hold) {
       kind: response.use === 'drop' ? 'dropOff' : 'locker',
       code: response.code,
       title: response.use === 'drop' ? texts.putIn(hold.cell) : texts.locker(hold.cell),
-      small: `${inLanguage(hold.facilityName, hold.facilitySecondName)}${texts.comma}${texts.until(dayAndTime(until))}`,
+      small: `${inLanguage(hold.facilityName, hold.facilitySecondName)}${texts.comma}${texts.until(dayAndEnd(until))}`,
       from: 0,
       until,
       path: '/resident/borrow/#/lockers',
@@ -116,7 +116,7 @@ function bookingCode(booking) {
   const path = `/resident/borrow/#/booking/${booking.bookingId}`;
   const from = Date.parse(access?.validFrom ?? booking.start);
   if (access && opensLock(resources, access)) {
-    const small = from > now() ? texts.from(dayAndTime(from)) : texts.until(dayAndTime(access.validUntil));
+    const small = from > now() ? texts.from(dayAndTime(from)) : texts.until(dayAndEnd(access.validUntil));
     return { kind: 'door', code: access.code, title, small, from, until: Date.parse(access.validUntil), path };
   }
   const small = dayAndSpan(booking.start, booking.end);
@@ -166,7 +166,7 @@ const recentCodes = () =>
       kind: title ? 'medicine' : 'bin',
       code: code.code,
       title: title || texts.bin(nameOf(code)),
-      small: texts.until(dayAndTime(code.validUntil)),
+      small: texts.until(dayAndEnd(code.validUntil)),
       from: 0,
       until: Date.parse(code.validUntil),
       due: Date.parse(code.validUntil),

@@ -7,7 +7,7 @@ import { nameOf } from '../../shared/names.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
 import { etaText, goodsSummary, isUnpaid, minutesLeft, shortNumber, stageOf, stageText } from '../orders.js';
 import { cachedGet } from '../shared/cache.js';
-import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
+import { dayAndSpan, dayAndEnd } from '../shared/time-text.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
@@ -65,7 +65,7 @@ function bookingEntry(booking, dates) {
     picture: resource ? resourceIllustration(resource) : illustration('room', 'gold'),
     title: bookingTitle(booking),
     detail: isOut
-      ? (resource?.kind === 'room' || isStall(resource) ? texts.inUseUntil : texts.returnBy)(dayAndTime(end))
+      ? (resource?.kind === 'room' || isStall(resource) ? texts.inUseUntil : texts.returnBy)(dayAndEnd(end))
       : dayAndSpan(start, end),
     series: seriesId && (dates > 1 ? texts.datesLeft(dates) : texts.weekly),
     status: state === 'requested' ? texts.requested : '',

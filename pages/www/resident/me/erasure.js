@@ -1,5 +1,6 @@
 /// A resident's export and the effects of their erasure. The operator's record of a resident uses both too.
 import { requestJson } from '../../shared/api.js';
+import { formatEnd } from '../../shared/end-time.js';
 import { formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, icon, nothing } from '../../shared/render.js';
@@ -34,7 +35,7 @@ export const waitList = waitsFor =>
         html`<li>
           <span class="grow"
             >${/** @type {Record<string, string>} */ (texts.waits)[what] ?? texts.waits.other}${
-              until ? html`<small class="line">${texts.until(dayAndTime(until))}</small>` : nothing
+              until ? html`<small class="line">${texts.until(formatEnd(until))}</small>` : nothing
             }</span
           >
         </li>`,

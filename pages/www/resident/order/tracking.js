@@ -3,6 +3,7 @@ import { loading, redraw, html, icon, nothing } from '../../shared/render.js';
 import { inLanguage } from '../../shared/names.js';
 import { topDown } from '../../shared/top-down.js';
 import { lazyView } from '../../shared/lazy.js';
+import { formatEnd, unlessToday } from '../../shared/end-time.js';
 import { formatCode, formatMoney, formatTime, commonTexts } from '../../shared/i18n.js';
 import { allOf } from '../../shared/lists.js';
 import { saveStored, loadStored } from '../offline.js';
@@ -12,7 +13,6 @@ import {
   goodsSummary,
   hasEnded,
   isUnpaid,
-  formatMoment,
   shortNumber,
   stageOf,
   stageText,
@@ -193,7 +193,7 @@ const activeCard = ({ order, entries, code, path }) => {
       ${isAtDoor ? deliveryParts?.waitingNote(order) : nothing}
       ${stageOf(order) === 'returning' && code ? html`<p>${texts.notTooLate}</p>` : nothing}
       ${stageOf(order) === 'returning' ? moneyParts(({ returningPart }) => returningPart(order, entries, path && cachedGet(path)?.courierPhone)) : nothing}
-      ${collectBy ? html`<p class="soft">${(order.unattended ? texts.atMachine : texts.collectBy)(formatMoment(collectBy))}</p>` : nothing}
+      ${collectBy ? html`<p class="soft">${(order.unattended ? texts.atMachine : texts.collectBy)(formatEnd(collectBy, unlessToday))}</p>` : nothing}
       ${order.ageRestricted ? html`<p class="row">${icon('user')}<span>${texts.showId}</span></p>` : nothing}
       ${
         isUnpaid(order)

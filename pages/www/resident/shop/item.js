@@ -2,7 +2,8 @@
 import { redraw, html, nothing } from '../../shared/render.js';
 import './sheet-styles.js';
 import { itemPicture } from '../../shared/goods.js';
-import { formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
+import { formatEnd } from '../../shared/end-time.js';
+import { formatMoney } from '../../shared/i18n.js';
 import { inLanguage, nameOf, localizeSize } from '../../shared/names.js';
 import { unitPrice } from '../../shared/unit-price.js';
 import { countOf, lineKey } from './basket.js';
@@ -84,8 +85,7 @@ export function itemSheet(product) {
     isWeighed && texts.byWeight,
     product.ageRestricted && texts.adultsOnly,
     size.soldOutUntil ? texts.soldOutToday : isAheadOnly(size) && texts.aheadOnly,
-    size.specialUntil &&
-      texts.specialUntil(`${formatDay(localDate(size.specialUntil))} ${formatTime(size.specialUntil)}`),
+    size.specialUntil && texts.specialUntil(formatEnd(size.specialUntil)),
   ];
   const description = descriptionParts(inLanguage(product.details, product.secondDetails));
   const add = () => {

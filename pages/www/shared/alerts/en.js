@@ -22,6 +22,8 @@ export default {
     turned_off: 'Turned off',
     not_set_up: 'Not set up',
   },
+  add: 'Add',
+  change: 'Change',
   aboutSms: 'Only for an order that is about to be lost. The store phone must be a mobile number.',
   sendTest: 'Send a test alert',
   outcomes: {

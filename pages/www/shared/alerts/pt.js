@@ -24,6 +24,8 @@ export default {
     turned_off: 'Desativado',
     not_set_up: 'Por configurar',
   },
+  add: 'Adicionar',
+  change: 'Alterar',
   aboutSms: 'Só para uma encomenda prestes a perder-se. O telefone da loja tem de ser um telemóvel.',
   sendTest: 'Enviar um alerta de teste',
   outcomes: {

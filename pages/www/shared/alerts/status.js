@@ -32,8 +32,10 @@ export const unreachableText = party => texts.unreachable[/** @type {'store'} */
  */
 export const unreachableNote = party =>
   globalThis.parent === globalThis.self && alertChannels(party).value?.reachable === false
-    ? html`<a class="note hot" href="#/alerts"
-        >${icon('bell')}<span>${unreachableText(party)} <b>${texts.setUp}</b></span
-        >${icon('go')}</a
-      >`
+    ? html`<section aria-label=${texts.title}>
+        <a class="note hot" href="#/alerts"
+          >${icon('bell')}<span>${unreachableText(party)} <b>${texts.setUp}</b></span
+          >${icon('go')}</a
+        >
+      </section>`
     : nothing;

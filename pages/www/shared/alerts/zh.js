@@ -21,6 +21,8 @@ export default {
     turned_off: '已关闭',
     not_set_up: '未设置',
   },
+  add: '添加',
+  change: '修改',
   aboutSms: '仅在订单即将因无人接单而失败时发送。门店电话须为手机号。',
   sendTest: '发送测试提醒',
   outcomes: {

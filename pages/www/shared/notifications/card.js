@@ -104,21 +104,21 @@ async function turnOn(app, pushKey) {
   if (preferences?.disabled.includes('push')) await setChannel('push', true);
 }
 
+/** Says why this browser cannot show notifications; empty if it can. */
+function pushObstacle() {
+  if (isSupported()) return Notification.permission === 'denied' ? texts.blocked : '';
+  return /iPhone|iPad/.test(navigator.userAgent) && !/MicroMessenger/.test(navigator.userAgent)
+    ? texts.addToHomeScreen
+    : texts.unsupported;
+}
+
 /**
  * @param {string} app
  * @param {Preferences} current
  */
 function pushPart(app, { pushKey, disabled }) {
   if (!pushKey) return nothing;
-  if (!isSupported())
-    return html`<p class="soft">
-      ${
-        /iPhone|iPad/.test(navigator.userAgent) && !/MicroMessenger/.test(navigator.userAgent)
-          ? texts.addToHomeScreen
-          : texts.unsupported
-      }
-    </p>`;
-  if (Notification.permission === 'denied') return html`<p class="soft">${texts.blocked}</p>`;
+  if (pushObstacle()) return html`<p class="soft">${pushObstacle()}</p>`;
   return isOn(app) && !disabled.includes('push')
     ? html`<p class="row">${icon('check')}<span class="grow">${texts.isOn}</span></p>
         <button ?disabled=${isBusy} @click=${() => run(() => unsubscribe(requestJson, app))}>${texts.turnOff}</button>`
@@ -126,6 +126,15 @@ function pushPart(app, { pushKey, disabled }) {
         ${icon('bell')}${texts.turnOn}
       </button>`;
 }
+
+/** @type {(name: string, isEnabled: boolean) => string} */
+const switchLabel = (name, isEnabled) => `${isEnabled ? texts.disable : texts.enable}: ${name}`;
+
+/** @type {(isEnabled: boolean, toggle: () => Promise<unknown>, label: string) => unknown} */
+const switchButton = (isEnabled, toggle, label) =>
+  html`<button ?disabled=${isBusy} aria-label=${label} @click=${() => run(toggle)}>
+    ${isEnabled ? texts.disable : texts.enable}
+  </button>`;
 
 /**
  * @param {string} name
@@ -136,13 +145,7 @@ function pushPart(app, { pushKey, disabled }) {
 const switchRow = (name, isEnabled, toggle, onText = texts.on) =>
   html`<li>
     <span class="grow"><b>${name}</b><small class="line">${isEnabled ? onText : texts.off}</small></span>
-    <button
-      ?disabled=${isBusy}
-      aria-label="${isEnabled ? texts.disable : texts.enable}: ${name}"
-      @click=${() => run(toggle)}
-    >
-      ${isEnabled ? texts.disable : texts.enable}
-    </button>
+    ${switchButton(isEnabled, toggle, switchLabel(name, isEnabled))}
   </li>`;
 
 /**
@@ -169,11 +172,60 @@ function announcementsRow({ disabled, announcementsOff }) {
   return switchRow(texts.announcements, !announcementsOff, toggle);
 }
 
+const linkButton = () => html`<button ?disabled=${isBusy} @click=${() => run(startLink)}>${texts.linkWeChat}</button>`;
+
 /** Renders the WeChat link button for staff. Residents link WeChat on their account page. */
-const linkPart = () =>
-  isInWeChat()
-    ? html`<button ?disabled=${isBusy} @click=${() => run(startLink)}>${texts.linkWeChat}</button>`
-    : html`<p class="soft">${texts.openInWeChat}</p>`;
+const linkPart = () => (isInWeChat() ? linkButton() : html`<p class="soft">${texts.openInWeChat}</p>`);
+
+const errorNote = () =>
+  error ? html`<p class="note hot" role="alert">${icon('warn')}<span>${error}</span></p>` : nothing;
+
+/** @typedef {{hint?: string, button?: unknown}} Control what the user can do about a channel */
+
+/** @type {(app: string, pushKey: string, isEnabled: boolean) => Control} */
+function pushControl(app, pushKey, isEnabled) {
+  if (pushObstacle()) return { hint: pushObstacle() };
+  return isOn(app) && isEnabled
+    ? { hint: texts.isOn, button: switchButton(true, () => unsubscribe(requestJson, app), texts.turnOff) }
+    : { button: switchButton(false, () => turnOn(app, pushKey), texts.turnOn) };
+}
+
+/** @type {(channel: Channel, isEnabled: boolean) => Control} */
+function channelControl(channel, isEnabled) {
+  if (!hasAddress[channel]) {
+    if (channel !== 'wechat' || hasAddress.wechat === undefined) return {};
+    return isInWeChat() ? { button: linkButton() } : { hint: texts.openInWeChat };
+  }
+  return {
+    hint: appChannels.includes(channel) ? '' : texts.otherMessagesOnly,
+    button: switchButton(
+      isEnabled,
+      () => setChannel(channel, !isEnabled),
+      switchLabel(texts.channels[channel], isEnabled),
+    ),
+  };
+}
+
+/**
+ * Returns the parts of this card for the list of alerts, which takes its place.
+ * @param {'store' | 'courier' | 'keeper'} app
+ * @returns {{controls: Partial<Record<string, Control>>, announcements?: unknown, error?: unknown}}
+ */
+export function ownChannels(app) {
+  if (!isRequested) load(app);
+  if (isLoading) loading.uses++;
+  if (!preferences) return { controls: {} };
+  const { pushKey, disabled, available } = preferences;
+  /** @type {Record<string, Control>} */
+  const controls = pushKey ? { push: pushControl(app, pushKey, !disabled.includes('push')) } : {};
+  for (const channel of CHANNELS[app] ?? [])
+    if (available.includes(channel)) controls[channel] = channelControl(channel, !disabled.includes(channel));
+  return {
+    controls,
+    announcements: Object.keys(controls).length ? announcementsRow(preferences) : nothing,
+    error: errorNote(),
+  };
+}
 
 /**
  * @param {'resident' | 'store' | 'courier' | 'keeper' | 'crew' | 'operator'} app
@@ -206,6 +258,6 @@ export function notificationsCard(app) {
             ${announcementsRow(current)}
           </ul>`
     }
-    ${error ? html`<p class="note hot" role="alert">${icon('warn')}<span>${error}</span></p>` : nothing}
+    ${errorNote()}
   </section>`;
 }

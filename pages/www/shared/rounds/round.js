@@ -2,6 +2,7 @@
 import { now } from '../api.js';
 import { shareLinkButton } from '../share.js';
 import { html, nothing } from '../render.js';
+import { formatEnd } from '../end-time.js';
 import { formatTime, localDate, formatDay, addDays, commonTexts } from '../i18n.js';
 import { pageOf } from '../lists.js';
 import { inLanguage, storeNameIn } from '../names.js';
@@ -36,12 +37,12 @@ export const itemsOf = ({ skus }, page) =>
   );
 
 /**
- * Formats a day and time, such as `tomorrow 09:00`.
- * @param {string} at
+ * Names a day for the middle of a sentence, such as `tomorrow`.
+ * @param {string} day
  */
-function moment(at) {
-  const [day, today] = [localDate(at), localDate(now())];
-  return `${day === today ? commonTexts.today.toLowerCase() : day === addDays(today, 1) ? texts.tomorrow : formatDay(day)} ${formatTime(at)}`;
+function dayName(day) {
+  const today = localDate(now());
+  return day === today ? commonTexts.today.toLowerCase() : day === addDays(today, 1) ? texts.tomorrow : formatDay(day);
 }
 
 /**
@@ -49,7 +50,7 @@ function moment(at) {
  * @param {Round} round
  */
 export const windowText = ({ window }) =>
-  `${moment(window.start).replace(/^./, first => first.toUpperCase())}–${formatTime(window.end)}`;
+  `${dayName(localDate(window.start)).replace(/^./, first => first.toUpperCase())} ${formatTime(window.start)}–${formatTime(window.end)}`;
 
 /** @param {Round} round */
 export const titleOf = ({ title, secondTitle }) => inLanguage(title, secondTitle);
@@ -75,7 +76,7 @@ export function stateText(round) {
 
 /** @param {Round} round */
 export const closingChip = round =>
-  isOpen(round) ? html`<span class="chip hot">${texts.until(moment(round.closesAt))}</span>` : nothing;
+  isOpen(round) ? html`<span class="chip hot">${texts.until(formatEnd(round.closesAt, dayName))}</span>` : nothing;
 
 /** @param {Round} round */
 export function progress(round) {
@@ -93,7 +94,7 @@ export function progress(round) {
     ${
       programmeId
         ? html`<p class="soft">
-            ${opensToAllAt && Date.parse(opensToAllAt) > now() ? texts.headStart(moment(opensToAllAt)) : texts.members}
+            ${opensToAllAt && Date.parse(opensToAllAt) > now() ? texts.headStart(`${dayName(localDate(opensToAllAt))} ${formatTime(opensToAllAt)}`) : texts.members}
           </p>`
         : nothing
     }`;

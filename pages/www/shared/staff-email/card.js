@@ -126,16 +126,23 @@ function content(asksAtOnce) {
 }
 
 /**
- * @param {boolean} [asksAtOnce] opens the form for a user without an address
- * @returns {import('../render.js').Template} nothing in a city that cannot send email
+ * Returns the user's address and the forms that change it; undefined in a city that cannot send email.
+ * @param {boolean} asksAtOnce opens the form for a user without an address
  */
-export function staffEmailCard(asksAtOnce = false) {
+export function staffEmail(asksAtOnce) {
   if (!isRequested) load();
   if (isLoading) loading.uses++;
-  if (!saved?.available) return nothing;
+  if (!saved?.available) return undefined;
+  const problem = error ? html`<p class="note hot" role="alert">${icon('warn')}<span>${error}</span></p>` : nothing;
+  return { address: saved.address, forms: html`${content(asksAtOnce)}${problem}` };
+}
+
+/** @returns {import('../render.js').Template} nothing in a city that cannot send email */
+export function staffEmailCard() {
+  const email = staffEmail(false);
+  if (!email) return nothing;
   return html`<section class="card" aria-labelledby="staff-email">
     <h2 id="staff-email">${texts.title}<small>${texts.about}</small></h2>
-    ${content(asksAtOnce)}
-    ${error ? html`<p class="note hot" role="alert">${icon('warn')}<span>${error}</span></p>` : nothing}
+    ${email.forms}
   </section>`;
 }

@@ -59,6 +59,7 @@ export default {
   atMost: sum => `At most ${sum}`,
 
   days: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
+  midnight: day => `midnight ${day}`,
   today: 'Today',
 
   thisDevice: 'This device',

@@ -61,6 +61,7 @@ export default {
   atMost: sum => `No máximo ${sum}`,
 
   days: ['Seg', 'Ter', 'Qua', 'Qui', 'Sex', 'Sáb', 'Dom'],
+  midnight: day => `${day} 24:00`,
   today: 'Hoje',
 
   thisDevice: 'Este dispositivo',

@@ -55,6 +55,7 @@ export default {
   atMost: (/** @type {string} */ sum) => `最多 ${sum}`,
 
   days: ['周一', '周二', '周三', '周四', '周五', '周六', '周日'],
+  midnight: (/** @type {string} */ day) => `${day} 24:00`,
   today: '今天',
 
   thisDevice: '本机设置',

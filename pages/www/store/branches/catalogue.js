@@ -171,7 +171,7 @@ function review(dryRun) {
     return readAgain();
   };
   return html`<p>
-      <b>${texts.covers(dryRun.branchCount)}</b> ${checked > 1 ? texts.sums(checked) : nothing}
+      <b class="line">${texts.covers(dryRun.branchCount)}</b> ${checked > 1 ? texts.sums(checked) : nothing}
       ${checked < dryRun.branchCount ? html`<button class="plain" ?disabled=${!draft.dryRun || draft.isImporting} @click=${checkAll}>${texts.checkAll}</button>` : nothing}
     </p>
     ${outcomePart({ ...file, rejected: file.rejected - dryRun.unknownBranchRows }, false)}${priceMoves(file)}${problems(dryRun)}

@@ -14,7 +14,7 @@ export default {
   tripIsYours: '商品将退回门店。顾客无需付款，本趟配送费由门店承担。',
   bringBack: '顾客无需付款。请把商品带回门店。',
   customerPays: (/** @type {string} */ fee) => `商品已离店，顾客需支付 ${fee}。`,
-  payBack: (/** @type {string} */ amount) => `请退还顾客 ${amount}，并在“营业”中登记。`,
+  payBack: (/** @type {string} */ amount) => `请退还顾客 ${amount}，并在“经营”中登记。`,
   passOn: '转给其他门店',
   passOnMeans: '订单将转给下一家门店。如果没有其他门店，订单结束，不收取费用。',
   passedOn: '订单已转出',

@@ -5,6 +5,7 @@ import { commonTexts, formatCode, UserError } from '../../shared/i18n.js';
 import { html } from '../../shared/render.js';
 import { titleOf } from '../offers.js';
 import { readDeliveries } from '../store-state.js';
+import { forgetOrder } from '../unlisted/summary.js';
 import { texts } from './texts.js';
 
 export { dialogView as view } from '../../shared/forms.js';
@@ -45,7 +46,7 @@ const ACTIONS = {
         sendRequest('PUT', `/v1/orders/${orderId}/hand-over`, {
           match: response.headers.get('ETag') ?? '',
           body: { address: typed.address, recipient: { name, phone, note: note || undefined } },
-        }),
+        }).then(() => forgetOrder(orderId)),
     });
   },
   pickup: ({ orderId }) =>
@@ -55,6 +56,7 @@ const ACTIONS = {
       button: texts.actions.pickup,
       run: async () => {
         await requestWithRetry('POST', `/v1/orders/${orderId}/change-to-pickup`);
+        forgetOrder(orderId);
         readDeliveries().catch(() => {});
         showCode(commonTexts.codes.collection, await requestJson('GET', `/v1/orders/${orderId}/pickup-code`));
       },

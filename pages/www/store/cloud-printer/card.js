@@ -1,4 +1,4 @@
-/// The card on which a store connects, tests and removes its cloud printer.
+/// The part of the printer's card on which a store connects, tests and removes its cloud printer.
 import { ApiError, requestJson } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { openFormDialog } from '../../shared/forms.js';
@@ -83,29 +83,22 @@ const remove = () =>
     },
   });
 
-/** @type {import('../../shared/alerts/card.js').TestPages} */
-export const testPages = {
-  reload: () => cloudPrinter().reload(),
-  progressOf(ticketId) {
-    const printer = cloudPrinter().value;
-    const state = printer?.tickets.find(ticket => ticket.ticketId === ticketId)?.state;
-    if (!printer || !state) return nothing;
-    return state === 'waiting' || state === 'printed'
-      ? html`<small class="line">${texts.testPage[state]}</small>`
-      : html`<small class="line hot">${texts.testPage[state]} · ${reasonOf(printer)}</small>`;
-  },
-};
+/** @type {(printer: StorePrinter, state: StorePrinter['tickets'][number]['state']) => unknown} */
+const testProgress = (printer, state) =>
+  state === 'waiting' || state === 'printed'
+    ? html`<small class="line">${texts.testPage[state]}</small>`
+    : html`<small class="line hot">${texts.testPage[state]} · ${reasonOf(printer)}</small>`;
 
 /** @param {StorePrinter} printer */
 function connectedPart(printer) {
   const { machineCode, paperWidth, lastPrintedAt: at } = printer;
   const [latest] = printer.tickets;
   return html`<p>
-      <b>${machineCode} · ${paperWidth} mm</b>
+      <b>${texts.title} ${machineCode} · ${paperWidth} mm</b>
       <small class="line"
         >${at ? texts.lastPrinted(`${formatDay(localDate(at))} ${formatTime(at)}`) : texts.neverPrinted}</small
       >
-      ${latest?.kind === 'test' && !printer.problem ? testPages.progressOf(latest.ticketId) : nothing}
+      ${latest?.kind === 'test' && !printer.problem ? testProgress(printer, latest.state) : nothing}
     </p>
     ${problemNote(printer)}
     <div class="row wrap">
@@ -116,11 +109,11 @@ function connectedPart(printer) {
 }
 
 /** Renders nothing in a city without an account for printers. The page must render `dialogView`. */
-export function cloudPrinterCard() {
+export function cloudPrinterPart() {
   const printer = cloudPrinter().value;
   if (!printer?.available) return nothing;
-  return html`<section class="card" aria-labelledby="cloud-printer">
-    <h2 id="cloud-printer">${texts.title}<small>${texts.about}</small></h2>
-    ${printer.machineCode ? connectedPart(printer) : html`<button @click=${() => edit(printer)}>${texts.connect}</button>`}
-  </section>`;
+  return printer.machineCode
+    ? connectedPart(printer)
+    : html`<p><b>${texts.title}</b><small class="line">${texts.about}</small></p>
+        <button @click=${() => edit(printer)}>${texts.connect}</button>`;
 }

@@ -12,6 +12,7 @@ export default {
   pricesMove: count => `${many(count, 'price changes', 'prices change')} by more than 50%. Please check`,
   notInFile: count => `${many(count, 'item on sale is', 'items on sale are')} not in the file and will not change`,
   linesWrong: count => `${many(count, 'row has', 'rows have')} errors and will be skipped`,
+  skippedRows: 'Rows that will be skipped',
   noDeposits: column => `The column “${column}” is ignored: Yike cannot charge bottle deposits.`,
   units: 'How the units are read',
   rows: count => many(count, 'row', 'rows'),

@@ -184,9 +184,9 @@ const unitPart = unit =>
     : nothing;
 
 /** @param {ItemImport} found */
-const errors = ({ id, rejected, errors: found }) =>
+const errors = ({ id, rejected, errors: found, changes }) =>
   html`<details>
-    <summary>${texts.linesWrong(rejected)}</summary>
+    <summary>${changes?.outcome ? texts.skippedRows : texts.linesWrong(rejected)}</summary>
     ${rowList(
       found.map(error => ({ line: error.line, reason: error.message ?? error.code })),
       rejected,
@@ -202,16 +202,21 @@ function depositNote({ ignoredColumns = [] }) {
   return column ? html`<p class="note hot">${icon('warn')}<span>${texts.noDeposits(column)}</span></p>` : nothing;
 }
 
-/** @param {ItemImport} dryRun */
+/**
+ * The button stays in view, unless a question above it must be answered first.
+ * @param {ItemImport} dryRun
+ */
 const importButton = dryRun =>
-  html`${newCategories(dryRun).length ? html`<p class="soft">${texts.confirmsRest}</p>` : nothing}
+  html`<div class="stack import-end ${needsTillAnswer(dryRun) ? '' : 'end across'}">
+    ${newCategories(dryRun).length ? html`<small>${texts.confirmsRest}</small>` : nothing}
     <button
       class="go big"
       ?disabled=${!draft.dryRun || isRunning('import') || needsTillAnswer(dryRun)}
       @click=${() => importFile(dryRun)}
     >
       ${isUpdate(dryRun) ? tillTexts.confirmUpdate : texts.takeThem(itemCount(dryRun))}
-    </button>`;
+    </button>
+  </div>`;
 
 /** @param {ItemImport} dryRun */
 function mainErrorNote({ mainError, lines }) {

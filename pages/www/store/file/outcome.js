@@ -26,7 +26,10 @@ function sentence(outcome, rejected) {
   const total = reasons.reduce((sum, key) => sum + counts[key], 0);
   const why = reasons.map(key => texts.reasons[key](counts[key])).join(commonTexts.comma);
   return html`<p class="note ${total > outcome.onSale ? 'hot' : ''}">
-    <span><b>${texts.willBeOnSale(outcome.onSale)}</b> ${total ? texts.cannotBeOrdered(total, why) : nothing}</span>
+    <span
+      ><b class="line">${texts.willBeOnSale(outcome.onSale)}</b>
+      ${total ? texts.cannotBeOrdered(total, why) : nothing}</span
+    >
   </p>`;
 }
 
@@ -53,7 +56,7 @@ export function outcomePart(dryRun, isBrief) {
         </ul>`
       : nothing
   }
-  ${dryRun.accepted ? html`<p class="soft">${texts.wouldChange(itemCount(dryRun), dryRun.changes?.added ?? 0)}</p>` : nothing}
+  ${dryRun.accepted && !outcome ? html`<p class="soft">${texts.wouldChange(itemCount(dryRun), dryRun.changes?.added ?? 0)}</p>` : nothing}
   ${outcome?.repeated ? html`<p class="soft">${texts.repeatedRows(outcome.repeated)}</p>` : nothing}`;
 }
 

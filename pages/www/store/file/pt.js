@@ -19,6 +19,7 @@ export default {
       'artigos à venda não constam do ficheiro e ficam iguais',
     ),
   linesWrong: count => many(count, 'linha tem erros e será ignorada', 'linhas têm erros e serão ignoradas'),
+  skippedRows: 'Linhas que serão ignoradas',
   noDeposits: column => `A coluna «${column}» é ignorada: o Yike não cobra depósitos de embalagens.`,
   units: 'Como as unidades são lidas',
   rows: count => many(count, 'linha', 'linhas'),

@@ -9,6 +9,7 @@ export default {
   pricesMove: (/** @type {number} */ count) => `${count} 种价格变动超过一半，请核对`,
   notInFile: (/** @type {number} */ count) => `${count} 种在售商品不在文件中，将保持不变`,
   linesWrong: (/** @type {number} */ count) => `${count} 行有错，不会导入`,
+  skippedRows: '不会导入的行',
   noDeposits: (/** @type {string} */ column) => `“${column}”列已忽略：一刻不支持收取瓶罐押金。`,
   units: '单位的识别结果',
   rows: (/** @type {number} */ count) => `${count} 行`,

@@ -3,7 +3,7 @@ import { scaleField, toGrams } from '../weight-input.js';
 import { ApiError, requestJson, requestWithRetry } from '../../shared/api.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { redraw, html, modal, showToast } from '../../shared/render.js';
-import { formatMoney, errorMessage, commonTexts } from '../../shared/i18n.js';
+import { formatMoney, errorMessage, isChinese, commonTexts } from '../../shared/i18n.js';
 import { pricePerWeight, weight } from '../../shared/weights.js';
 import { amountOf, lineName, readItem, readReturned, replaceOffer } from '../store-state.js';
 import { goodsTexts } from './texts.js';
@@ -203,7 +203,7 @@ export function askRestock(offer) {
       );
       const result = await refundRestocked(offer, [...new Set(completeLines.map(part => part.line))]).then(
         () => commonTexts.saved,
-        failure => `${errorMessage(failure)} ${goodsTexts.refundLater}`,
+        failure => [errorMessage(failure), goodsTexts.refundLater].join(isChinese ? '' : ' '),
       );
       await finish();
       showToast(result);

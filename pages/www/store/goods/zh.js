@@ -5,7 +5,7 @@ export default {
   whatIsSoldOut: '哪些商品已售罄？',
   goesOffSale: '缺货的商品将停售，可售库存清零，盘点或入库后恢复。不计库存的商品明天自动恢复。',
   declineOrder: '确认拒单',
-  refundLater: '商品已恢复库存，请稍后在“营业”中办理退款。',
+  refundLater: '商品已恢复库存，请稍后在“经营”中办理退款。',
   whatIsSaleable: '哪些商品可以再次销售？',
   restockMeans: '勾选的商品会加回库存；已向顾客收钱的，会退给顾客。属于骑手责任的，其余商品由承运方赔偿。',
   addToStock: '加回库存',

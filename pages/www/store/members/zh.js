@@ -1,4 +1,6 @@
 /// Chinese texts. en.js has the same keys.
+import { spaced } from '../../shared/spaced.js';
+
 export default {
   title: '刷卡助餐 / 保供',
   card: '卡号',
@@ -13,7 +15,7 @@ export default {
   choose: '请选择商品',
   take: (/** @type {string} */ sum) => `收 ${sum}，交付`,
   handOver: '交付',
-  done: (/** @type {string} */ name, /** @type {string} */ sum) => `已交给${name}，收款 ${sum}`,
+  done: (/** @type {string} */ name, /** @type {string} */ sum) => spaced`已交给${name}，收款 ${sum}`,
   changed: '额度或价格有变化，请核对金额。',
   next: '下一位',
 };

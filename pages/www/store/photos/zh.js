@@ -1,11 +1,13 @@
 /// Chinese texts.
+import { spaced } from '../../shared/spaced.js';
+
 export default {
   title: '商品照片',
   choose: '批量选择图片',
   howToName: '请用商品的条码、货号或名称作为文件名。',
   oneByOne: '或者扫一件、拍一件',
   findItem: '要拍照的商品',
-  photographOf: (/** @type {string} */ name) => `给${name}拍照`,
+  photographOf: (/** @type {string} */ name) => spaced`给${name}拍照`,
   savedFor: (/** @type {string} */ name) => `已保存：${name}。`,
   without: (/** @type {number} */ count) => `${count} 种商品还没有照片。`,
   matched: (/** @type {number} */ count) => `${count} 张已匹配`,

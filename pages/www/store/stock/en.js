@@ -2,7 +2,7 @@
 
 /** @type {typeof import('./zh.js').default} */
 export default {
-  files: 'Import or export',
+  addOrImport: 'Add or import',
   categories: 'Categories',
   allItems: 'All items',
   noCategory: 'No category',
@@ -32,7 +32,7 @@ export default {
   addFirst: 'Add an item, or import a spreadsheet.',
   narrowSearch: 'These are the best matches. Type more to find others.',
   notCounted: 'Not counted',
-  mark: { today: 'Sold out today', until_further_notice: 'Until further notice', none: 'Back on sale' },
+  mark: { today: 'Sold out today', until_further_notice: 'Keep sold out', none: 'Back on sale' },
   marked: {
     today: 'Sold out until tomorrow',
     until_further_notice: 'Sold out until further notice',

@@ -2,7 +2,7 @@
 export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
-  files: 'Importar ou exportar',
+  addOrImport: 'Adicionar ou importar',
   categories: 'Categorias',
   allItems: 'Todos os artigos',
   noCategory: 'Sem categoria',
@@ -32,7 +32,7 @@ export default {
   addFirst: 'Adicione um artigo ou importe uma tabela.',
   narrowSearch: 'Estes são os melhores resultados. Escreva mais para encontrar outros.',
   notCounted: 'Sem contagem',
-  mark: { today: 'Esgotado hoje', until_further_notice: 'Até novo aviso', none: 'Voltar a vender' },
+  mark: { today: 'Esgotado hoje', until_further_notice: 'Manter esgotado', none: 'Voltar a vender' },
   marked: { today: 'Esgotado até amanhã', until_further_notice: 'Esgotado até novo aviso', none: 'De novo à venda' },
   countHint: 'Deixe em branco se não conta este artigo. Fica à venda até o marcar como esgotado.',
   countMeans: recorded =>

@@ -2,6 +2,7 @@
 import { now, requestWithRetry } from '../../shared/api.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { itemPicture } from '../../shared/goods.js';
+import { formatEnd, lastDay } from '../../shared/end-time.js';
 import { commonTexts, errorMessage, formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
 import { html, live, nothing, showToast } from '../../shared/render.js';
 import { priceOfWeight, pricePerWeight, shownGrams, weight } from '../../shared/weights.js';
@@ -55,7 +56,7 @@ const markNote = item => (item.licenceEvidence ? html`<small>${markOf(item)}</sm
 function priceButton(item, editSpecial) {
   const format = item.unit === 'weight' ? pricePerWeight : formatMoney;
   const special = specialOf(item);
-  const day = special && localDate(special.until);
+  const day = special && lastDay(special.until);
   return html`<button class="plain priced" aria-haspopup="dialog" @click=${() => editSpecial(item)}>
     ${
       special && day
@@ -63,7 +64,7 @@ function priceButton(item, editSpecial) {
               ><b class="hot">${format(special.price)}</b>
               <s>${formatMoney(item.unit === 'weight' ? priceOfWeight(item.price, shownGrams()) : item.price)}</s></span
             ><small
-              >${specialTexts.until(day === localDate(now()) ? formatTime(special.until) : formatDay(day))}</small
+              >${specialTexts.until(day === localDate(now()) ? formatEnd(special.until, () => '') : formatDay(day))}</small
             >`
         : html`<span>${format(item.price)}</span><small>${specialTexts.setSpecial}</small>`
     }
@@ -74,7 +75,7 @@ function priceButton(item, editSpecial) {
 function stockCell(item) {
   const { available, reserved, missingSince, onSale } = item;
   if (item.uncounted)
-    return html`<small>${texts.notCounted}</small
+    return html`<small class="uncounted">${texts.notCounted}</small
       >${reserved ? html`<small>${texts.reserved(formatAmount(item, reserved))}</small>` : nothing}`;
   const isLow = onSale !== false && available <= Math.round(LOW_STOCK * (item.unit === 'weight' ? STOCK_GRAMS : 1));
   return html`<b class=${isLow ? 'hot' : ''}>${formatAmount(item, available)}</b>${

@@ -44,8 +44,7 @@ export function soldOutButtons(item, changed) {
       ${texts.mark[period]}
     </button>`;
   // Each state has its own template, so that its buttons are new elements and ignore the second tap of a double tap.
-  if (current === 'none')
-    return html`<div class="sold-out">${button('today', '')}${button('until_further_notice', 'plain')}</div>`;
+  if (current === 'none') return html`<div class="sold-out">${button('today', '')}</div>`;
   return current === 'today'
     ? html`<div class="sold-out">${button('none', 'go')}${button('until_further_notice', 'plain')}</div>`
     : html`<div class="sold-out">${button('none', 'go')}</div>`;

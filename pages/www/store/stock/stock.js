@@ -182,16 +182,19 @@ function stateTabs(counts, specialCount) {
 /** @param {Event & {currentTarget: Element}} event */
 const closeMenu = ({ currentTarget }) => currentTarget.closest('details')?.removeAttribute('open');
 
-/** Says when the stock was last updated, and starts the morning routine of a store that has a till. */
-function lastUpdate() {
+function updatedText() {
+  const at = tillSetting().value?.stockUpdatedAt;
+  return at && texts.updated(`${formatDay(localDate(at))} ${formatTime(at)}`);
+}
+
+/** Reminds a store with a till of a morning's update that it has missed. */
+function missedUpdateNote() {
   const { stockUpdatedAt: at, ringsUpOrders } = tillSetting().value ?? {};
-  const hasTill = ringsUpOrders !== undefined;
-  const isStale = at && hasTill && now() - Date.parse(at) > STALE_MS;
+  if (!at || ringsUpOrders === undefined || now() - Date.parse(at) <= STALE_MS) return nothing;
   const chooseFile = () => /** @type {HTMLElement | null} */ (document.querySelector('.file-menu input'))?.click();
-  return html`<div class="row wrap last-update">
-    <small class=${isStale ? 'hot' : ''}>${at && texts.updated(`${formatDay(localDate(at))} ${formatTime(at)}`)}</small>
-    ${hasTill ? html`<button @click=${chooseFile}>${texts.fromTill}</button>` : nothing}
-  </div>`;
+  return html`<p class="note hot">
+    <span>${updatedText()}</span><button @click=${chooseFile}>${texts.fromTill}</button>
+  </p>`;
 }
 
 function quietTillNote() {
@@ -202,7 +205,7 @@ function quietTillNote() {
 }
 
 const toolbar = () =>
-  html`<div class="row wrap stock-tools">
+  html`<div class="row stock-tools">
     <label class="find"
       >${icon('search')}<input
         type="search"
@@ -217,8 +220,11 @@ const toolbar = () =>
       />${icon('scan')}</label
     >
     <details class="file-menu">
-      <summary class="button">${texts.files}${icon('down')}</summary>
+      <summary class="button go" aria-label=${texts.addOrImport}>
+        ${icon('plus')}<span>${texts.addOrImport}</span>
+      </summary>
       <div class="card" @click=${closeMenu}>
+        <button @click=${() => edit({})}>${storeTexts.newItem}</button>
         <label class="button"
           ><input
             class="sr"
@@ -232,12 +238,9 @@ const toolbar = () =>
         >
         <button @click=${addPhotos}>${texts.photos}</button>
         <button @click=${editLabels}>${goodsTexts.scaleLabels}</button>
+        ${updatedText() ? html`<small>${updatedText()}</small>` : nothing}
       </div>
     </details>
-    <button class="go" aria-label=${storeTexts.newItem} @click=${() => edit({})}>
-      ${icon('plus')}<span>${storeTexts.newItem}</span>
-    </button>
-    ${lastUpdate()}
   </div>`;
 
 /** @param {ReturnType<typeof stockList>} list */
@@ -292,7 +295,7 @@ export function stock() {
             </p>`
           : nothing
       }
-      ${quietTillNote()} ${toolbar()}
+      ${quietTillNote()} ${missedUpdateNote()} ${toolbar()}
       <div class="panes">${categoryRail(list.categories)}${itemsTable(list)}</div>
     </main>
     ${sheet ?? nothing}`;

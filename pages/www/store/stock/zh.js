@@ -1,6 +1,8 @@
 /// Chinese texts. en.js has the same keys.
+import { spaced } from '../../shared/spaced.js';
+
 export default {
-  files: '导入或导出',
+  addOrImport: '添加或导入',
   categories: '商品分类',
   allItems: '全部商品',
   noCategory: '未分类',
@@ -25,7 +27,7 @@ export default {
   forSale: '在售',
   isForSale: (/** @type {string} */ name) => `${name}在售`,
   reserved: (/** @type {string | number} */ amount) => `已预留 ${amount}`,
-  takenOffSale: (/** @type {string} */ name) => `${name}已下架`,
+  takenOffSale: (/** @type {string} */ name) => spaced`${name}已下架`,
   noItemsYet: '还没有商品',
   addFirst: '请添加商品或导入表格。',
   narrowSearch: '只显示最匹配的商品，请输入更多关键词。',

@@ -15,6 +15,7 @@ export default {
   invoice: 'Invoice to',
   taxNumber: number => `Tax number ${number}`,
   printing: 'Ticket printing',
+  fromDevice: 'Print from this device',
   paper: 'Paper width',
   onAccept: 'Print when an order is accepted',
   howTo:

@@ -17,6 +17,7 @@ export default {
   invoice: 'Fatura em nome de',
   taxNumber: number => `NIF ${number}`,
   printing: 'Impressão de talões',
+  fromDevice: 'Imprimir neste dispositivo',
   paper: 'Largura do papel',
   onAccept: 'Imprimir ao aceitar a encomenda',
   howTo:

@@ -16,6 +16,7 @@ export default {
   invoice: '发票抬头',
   taxNumber: (/** @type {string} */ number) => `税号 ${number}`,
   printing: '小票打印',
+  fromDevice: '用本机打印',
   paper: '纸张宽度',
   onAccept: '接单后自动打印',
   howTo:

@@ -1,7 +1,7 @@
 /// The cancellation terms of a pickup, in the same words before and after it is booked.
 import { now } from '../../../shared/api.js';
 import { formatMoney } from '../../../shared/i18n.js';
-import { dayAndTime } from '../../shared/time-text.js';
+import { dayAndEnd, dayAndTime } from '../../shared/time-text.js';
 import { texts } from './texts.js';
 
 /**
@@ -12,6 +12,6 @@ import { texts } from './texts.js';
 export function cancellationText(start, freeUntil, lateFee) {
   if (!lateFee?.amount) return texts.freeUntil(dayAndTime(start));
   return freeUntil && Date.parse(freeUntil) > now()
-    ? texts.freeThenFee(dayAndTime(freeUntil), formatMoney(lateFee))
+    ? texts.freeThenFee(dayAndEnd(freeUntil), formatMoney(lateFee))
     : texts.feeUntil(dayAndTime(start), formatMoney(lateFee));
 }

@@ -3,7 +3,7 @@ import { now } from '../../../shared/api.js';
 import { commonTexts, localDate } from '../../../shared/i18n.js';
 import { html, icon, live, nothing } from '../../../shared/render.js';
 import { cachedGet, loadErrorOf, withData } from '../../shared/cache.js';
-import { addDays, dayAndTime, weekday } from '../../shared/time-text.js';
+import { addDays, dayAndEnd, weekday } from '../../shared/time-text.js';
 import { texts as borrowTexts } from '../texts.js';
 import { useFacilityClock } from '../time-picker.js';
 import { texts } from './texts.js';
@@ -77,7 +77,7 @@ export function dayPicker({ resource, facility, selection, quantity, moving }) {
             )}
           </div>
         </fieldset>
-        ${loan ? html`<p>${texts.plan(dayAndTime(loan.end))}</p>` : html`<p class="note">${icon('clock')}<span>${texts.noDay}</span></p>`}`,
+        ${loan ? html`<p>${texts.plan(dayAndEnd(loan.end))}</p>` : html`<p class="note">${icon('clock')}<span>${texts.noDay}</span></p>`}`,
     ),
   };
 }

@@ -5,7 +5,7 @@ import { refusalText } from '../../../shared/refusal.js';
 import { html, icon, nothing, showToast } from '../../../shared/render.js';
 import { actionState, tryAction } from '../../shared/action.js';
 import { cachedGet, refresh } from '../../shared/cache.js';
-import { dayAndTime } from '../../shared/time-text.js';
+import { dayAndEnd } from '../../shared/time-text.js';
 import { canPayFor, needsOtherBrowser, payment, showOrPay } from '../book.js';
 import { paymentsOf } from '../booking-facts.js';
 import { texts as borrowTexts } from '../texts.js';
@@ -47,7 +47,7 @@ export function renewPart(booking) {
       ${needsOtherBrowser(booking) ? borrowTexts.payElsewhere : texts.renewAtDesk(formatMoney(fee))}
     </p>`;
   const { isPaying, isRefused } = paymentsOf(booking, each => Date.parse(each.until ?? '') > Date.parse(booking.end));
-  const label = `${texts.renewUntil(dayAndTime(end))}${fee.amount ? ` · ${formatMoney(fee)}` : ''}`;
+  const label = `${texts.renewUntil(dayAndEnd(end))}${fee.amount ? ` · ${formatMoney(fee)}` : ''}`;
   return html`${isRefused ? html`<p class="wrong" role="alert">${icon('warn')}${borrowTexts.notPaid}</p>` : nothing}
     <button ?disabled=${actionState.isBusy || isPaying} @click=${() => renew(booking, end, fee)}>
       ${isPaying ? borrowTexts.paying : label}

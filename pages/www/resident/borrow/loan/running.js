@@ -4,7 +4,7 @@ import { html, nothing } from '../../../shared/render.js';
 import { resourceIllustration } from '../../../shared/resource-picture.js';
 import { cachedFullList, cachedGet } from '../../shared/cache.js';
 import { me } from '../../shared/frame.js';
-import { dayAndTime } from '../../shared/time-text.js';
+import { dayAndEnd } from '../../shared/time-text.js';
 import { openBookingsPath } from '../../shared/under-way.js';
 import { linkCards } from './link.js';
 import { texts } from './texts.js';
@@ -23,7 +23,7 @@ function card({ bookingId, lines, state, end }) {
   return html`<section class="card snug row">
     ${resourceIllustration(tool)}<span class="grow"
       ><b>${texts.borrowed(nameOf(tool))}</b
-      ><small class="line ${state === 'overdue' ? 'hot' : ''}">${texts.due(dayAndTime(end))}</small></span
+      ><small class="line ${state === 'overdue' ? 'hot' : ''}">${texts.due(dayAndEnd(end))}</small></span
     ><a class="button" href="#/booking/${bookingId}">${isRenewable ? texts.renew : texts.look}</a>
   </section>`;
 }
