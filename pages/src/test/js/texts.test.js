@@ -61,3 +61,11 @@ test('a crew reads a translated address in one language, and any other address w
   ])
     assert.equal(inOneLanguage(address), address);
 });
+
+test('separates Chinese from the Latin letters and digits of a name', async () => {
+  const { spaced } = await visit()('shared/spaced.js');
+
+  assert.equal(spaced`${'吐司 400 g'}已下架`, '吐司 400 g 已下架');
+  assert.equal(spaced`删除${'Ana'}的记录`, '删除 Ana 的记录');
+  assert.equal(spaced`${'电钻'}等 ${3} 类`, '电钻等 3 类');
+});

@@ -67,3 +67,15 @@ test('a special price ends when the store next closes for the day', async () => 
   assert.equal(closing('15T10:00', ['00:00', '24:00']), '16T00:00');
   assert.equal(closing('15T10:00'), '16T00:00');
 });
+
+test('counts an end at midnight to the day before it', async () => {
+  const written = async language => {
+    const load = visit({ city: { timeZone: 'Asia/Shanghai', languages: ['zh', 'en'] }, language });
+    const { formatEnd } = await load('shared/end-time.js');
+    const ends = ['2027-01-03T16:00:00Z', '2027-01-03T16:00:30Z', '2027-01-03T16:01:00Z'];
+    return [...ends.map(end => formatEnd(end)), formatEnd(ends[0], () => '')].join('|');
+  };
+
+  assert.equal(await written('en'), 'midnight Sun 3 Jan|midnight Sun 3 Jan|Mon 4 Jan 00:01|midnight');
+  assert.equal(await written('zh'), '1 月 3 日 周日 24:00|1 月 3 日 周日 24:00|1 月 4 日 周一 00:01|24:00');
+});

@@ -41,7 +41,8 @@ class AlertsPageTest extends PageTest {
 
         assertThat(page.getByText("Nothing was sent")).isVisible();
         assertThat(page.getByText("No address added")).isVisible();
-        assertThat(page.getByText("Not linked")).isVisible();
+        assertThat(page.locator("li:has(b:text-is('WeChat'))")).containsText("Not set up");
+        assertThat(page.locator("li:has(b:text-is('WeChat'))")).containsText("open this page in WeChat");
         assertThat(page.getByLabel("Turn off: Email")).isHidden();
         assertThat(Browsers.obstacles(page)).isEmpty();
     }
@@ -81,6 +82,7 @@ class AlertsPageTest extends PageTest {
             return Map.of();
         });
         Page page = open("#/settings");
+        page.getByText("Print from this device").click();
         page.getByText("Print when an order is accepted").click();
 
         press(page, "Connect a printer");
@@ -103,6 +105,24 @@ class AlertsPageTest extends PageTest {
         page.waitForCondition(() -> sent.size() == 2);
         assertThat(platform.store.find(offer)).containsAllEntriesOf(sent.getLast());
         assertThat(page.locator(".ticket")).hasCount(0);
+    }
+
+    @Test
+    void theSettingsListEachChannelOnceWithItsButton() {
+        platform.stubs.put("GET /v1/me/wechat", _ -> Map.of("available", true, "openid", "o1"));
+        platform.stubs.put("PUT /v1/me/notification-preferences", body -> {
+            sent.add(body);
+            return Map.of("available", List.of("wechat", "email"), "disabled", List.of("wechat"));
+        });
+        Page page = open("#/settings");
+
+        assertThat(page.locator("main h2"))
+                .hasText(new String[] {"Alerts while the page is closed", "Ticket printing", "This device"});
+        assertThat(page.locator("main li b")).hasText(new String[] {"WeChat", "Email", "Send me announcements"});
+        press(page, "Turn off: WeChat");
+
+        assertThat(page.getByLabel("Turn on: WeChat")).isVisible();
+        assertThat(sent).containsExactly(Map.of("disabled", List.of("wechat")));
     }
 
     @Test

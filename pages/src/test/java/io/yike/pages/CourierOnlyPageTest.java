@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -38,5 +39,24 @@ class CourierOnlyPageTest extends PageTest {
         assertThat(api.received("POST /v1/orders").path("lines")).isEqualTo(FakeRecycling.json("""
                 [{'sku': 'unlisted', 'name': 'Wine gums', 'quantity': 1, 'unitPrice': {'amount': 4550, 'currency': 'CNY'},
                   'unlisted': {'ageCheck': false, 'needsNoLicence': true}}]"""));
+    }
+
+    @Test
+    void theBoardShowsTheRecipientAndTheAmountInsteadOfATickBox() {
+        Map<String, Object> offer = platform.store.find(platform.store.offer(A_MINUTE));
+        offer.put("kind", "counter");
+        offer.put("lines", List.of(FakeStore.line(1, "yike:unlisted", "Goods", 1, "refused", 4000)));
+        new FakeRecycling(platform).stub("GET /v1/orders/" + offer.get("orderId"), """
+                {'total': {'amount': 4400, 'currency': 'CNY'}, 'recipient': {'name': 'Lin', 'phone': '+8613800138000'},
+                 'destination': {'point': {'lat': 31.23, 'lng': 121.47}, 'address': '3 Elm Row'}}""");
+        Page phone = browsers.open(platform.uri() + "/store/", 390, "en-GB");
+
+        press(phone, "Accept");
+        assertThat(phone.locator("[aria-labelledby^=pack-]")).containsText("Lin · ¥44.00");
+        assertThat(phone.locator("article .tick")).hasCount(0);
+        screenshot(phone, "courier-only-card");
+        press(phone, "Ready");
+
+        assertThat(phone.locator("[aria-labelledby^=ready-]")).containsText("3 Elm Row");
     }
 }

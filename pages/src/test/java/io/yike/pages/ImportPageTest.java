@@ -269,6 +269,8 @@ class ImportPageTest extends PageTest {
         assertThat(Browsers.obstacles(page)).isEmpty();
         press(page, "Add tax");
         assertThat(sheet).containsText("2 items will be on sale. 3 cannot be ordered: 1 sold out, 2 without a price.");
+        assertThat(sheet).not().containsText("will be updated");
+        assertThat(sheet.locator(".go.big")).isInViewport();
         assertThat(sheet).containsText("¥3.69");
         press(page, "Import 3 items");
         assertThat(sheet).hasCount(0);

@@ -39,10 +39,10 @@ class ItemPhotosPageTest extends PageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"en, Import or export, Item photos, on a computer", "zh-CN, 导入或导出, 商品照片, 改用电脑"})
+    @CsvSource({"en, Add or import, Item photos, on a computer", "zh-CN, 添加或导入, 商品照片, 改用电脑"})
     void saysWhatToDoIfThePhoneHasReplacedTheFileNames(String language, String menu, String photos, String advice) {
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, language);
-        page.getByText(menu).click();
+        page.getByLabel(menu).click();
         press(page, photos);
 
         page.locator("dialog input[multiple]")
@@ -82,7 +82,7 @@ class ItemPhotosPageTest extends PageTest {
         platform.stubs.put(
                 "GET /v1/photos/" + PHOTO, _ -> Map.of("link", "/icon.svg", "linkExpiresAt", "2100-01-01T00:00:00Z"));
         Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
-        page.getByText("Import or export").click();
+        page.getByLabel("Add or import").click();
         press(page, "Item photos");
         return page;
     }

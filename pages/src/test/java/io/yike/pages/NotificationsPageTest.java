@@ -114,7 +114,7 @@ class NotificationsPageTest extends PageTest {
         });
         Page page = open("/store/#/settings", 390);
 
-        press(page, "Add an email address");
+        press(page, "Add: Email");
         page.locator("[name=address]").fill("ana@example.org");
         press(page, "Send code");
         page.getByLabel("Verification code").fill("482 913");

@@ -45,6 +45,7 @@ class ScannerTest extends PageTest {
     @Test
     void fillsInTheBarcodeOfANewItem() {
         Page page = store("#/stock");
+        page.locator(".file-menu summary").click();
         press(page, "添加商品");
         page.getByLabel("条码").focus();
 

@@ -184,7 +184,7 @@ class StoreGoodsPageTest extends PageTest {
         capture("PUT " + STORE + "/scale-labels", Map::of);
         Page page = store("#/stock");
 
-        page.getByText("导入或导出").click();
+        page.getByLabel("添加或导入").click();
         press(page, "条码秤标签");
         page.locator("[name=layouts]").fill("21iiiiiwwwwwc，23IIIIIPPPPPC");
         checkAppearance(page, "scale-labels");

@@ -178,6 +178,7 @@ class StoreTermsPageTest extends PageTest {
         });
         Page page = shop("#/stock");
 
+        page.locator(".file-menu summary").click();
         press(page, "Add an item");
         page.getByLabel("Barcode").fill("ibu");
         page.getByLabel("Quantity in stock").fill("9");

@@ -28,7 +28,8 @@ class StoreTillPageTest extends PageTest {
         capture("PUT " + STORE + "/items/cake", Map.of());
         Page page = store("#/stock");
 
-        page.locator(".stock > .row > button.go").click();
+        page.locator(".file-menu summary").click();
+        press(page, "添加商品");
         page.locator("[name=sku]").fill("cake");
         page.locator("[name=name]").fill("发糕");
         page.locator("[name=price]").fill("3");
@@ -52,7 +53,9 @@ class StoreTillPageTest extends PageTest {
         });
         Page page = store("#/stock");
 
+        assertThat(page.locator(".sold-out button")).hasText(new String[] {"今日售罄"});
         press(page, "今日售罄");
+        assertThat(page.locator(".sold-out button")).hasText(new String[] {"恢复售卖", "长期售罄"});
         assertThat(page.locator("tbody")).containsText("已售罄，明天自动恢复");
         assertThat(page.locator("tbody")).not().containsText("1000000");
         page.locator("tbody").getByText("花卷").click();
@@ -122,7 +125,9 @@ class StoreTillPageTest extends PageTest {
         platform.stubs.put("POST " + STORE + "/import-trials", _ -> result);
         platform.stubs.put("POST " + STORE + "/imports", _ -> result);
         Page page = store("#/stock");
+        page.getByLabel("添加或导入").click();
         assertThat(page.getByText("库存更新于")).isVisible();
+        page.getByLabel("添加或导入").click();
 
         page.locator(".file-menu input").first().setInputFiles(new FilePayload("till.csv", "text/csv", new byte[] {'x'
         }));
@@ -172,6 +177,17 @@ class StoreTillPageTest extends PageTest {
 
         assertThat(page.locator(".stock > .note")).containsText(text);
         screenshot(page, "quiet-till-" + language);
+    }
+
+    @Test
+    void remindsOfAMissedUpdateFromTheTill() {
+        platform.stubs.put(
+                "GET " + STORE + "/till",
+                _ -> Map.of("stockUpdatedAt", "2020-01-06T00:00:00Z", "ringsUpOrders", true));
+        Page page = store("#/stock");
+
+        assertThat(page.locator(".stock > .note")).containsText("库存更新于 1 月 6 日");
+        page.waitForFileChooser(() -> press(page, "用收银机文件更新"));
     }
 
     private void capture(String request, Object response) {

@@ -11,11 +11,13 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +33,9 @@ class ToolLibraryPageTest extends PageTest {
     private static final List<String> CATEGORIES =
             List.of("Carpentry/Woodworking", "Plumbing", "Gardening/Landscape", "Electrical");
     private static final String PHOTO = "01937f3c-6f4e-7a10-8f6b-0f0f3d1c2a02";
+    private static final String LOAN = """
+            {'bookingId': 'l%s', 'facilityId': 'f', 'state': 'in_use', 'end': '%s', 'start': '%s', 'residentName': 'Ana',
+             'lines': [{'resourceId': 't%1$s', 'units': [{'unitId': 'a%1$s', 'out': true}]}]}""";
 
     private final List<String> searches = new CopyOnWriteArrayList<>();
     private FakeRecycling api;
@@ -91,6 +96,24 @@ class ToolLibraryPageTest extends PageTest {
         page.navigate(platform.uri() + "/keeper/#/week");
         assertThat(page.locator(".rota th[scope=row]")).containsText(new String[] {"Shared kitchen", "D-01"});
         assertThat(page.locator(".rota th[scope=row]")).hasCount(2);
+    }
+
+    @Test
+    void theWeekFoldsTheRowsOfManyLoans() {
+        stock(200);
+        String loans = IntStream.rangeClosed(1, 141)
+                .mapToObj(number -> LOAN.formatted(number, Instant.now().plusSeconds(86_400), Instant.now()))
+                .collect(Collectors.joining(","));
+        platform.handlers.put(
+                "GET /v1/bookings",
+                request -> json("{'items': [%s]}".formatted(request.query().contains("state=") ? "" : loans)));
+        Page page = open("/keeper/#/week", 390);
+
+        assertThat(page.locator(".rota th[scope=row]")).hasCount(11);
+        screenshot(page, "library-week", true);
+        press(page, "131 more");
+
+        assertThat(page.locator(".rota th[scope=row]")).hasCount(142);
     }
 
     @Test
