@@ -1,7 +1,7 @@
 /// Chinese texts. en.js has the same keys.
 export default {
   allBranches: '全部门店',
-  tabs: { orders: '订单', stock: '商品', deals: '营销', sales: '经营', settings: '设置' },
+  tabs: { orders: '订单', stock: '商品', deals: '促销', sales: '经营', settings: '设置' },
   ofRounds: (/** @type {number} */ count) => `团购订单 ${count} 单`,
   showRounds: '逐单显示',
   views: {

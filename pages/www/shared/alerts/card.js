@@ -11,7 +11,7 @@ import { alertChannels, unreachableText } from './status.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./status.js').Schemas} Schemas */
-/** @typedef {Schemas['AlertChannel']['channel']} Channel */
+/** @typedef {(typeof ROWS)[number]} Channel */
 /** @typedef {import('../notifications/card.js').Control & {below?: unknown}} Control */
 
 /**
@@ -22,6 +22,8 @@ import { texts } from './texts.js';
  */
 
 const TEST_TIMEOUT_MS = 60_000;
+/** A store's cloud printer has no row, because its own card shows its state and its test page. */
+const ROWS = /** @type {const} */ (['push', 'wechat', 'email', 'sms', 'webhook']);
 const CHIPS = { ready: '', failing: 'hot', turned_off: 'off', not_set_up: 'off' };
 
 /** @type {boolean | undefined} */
@@ -84,8 +86,10 @@ function emailControl({ address, forms }, asksForEmail, own) {
 const channelRow = (channel, state, { hint, button, below } = {}) =>
   html`<li>
       <span class="grow">
-        <b>${texts.channels[channel]}</b>
-        ${state ? html`<span class="chip ${CHIPS[state]}">${texts.states[state]}</span>` : nothing}
+        <span class="row wrap"
+          ><b>${texts.channels[channel]}</b>
+          ${state ? html`<span class="chip ${CHIPS[state]}">${texts.states[state]}</span>` : nothing}</span
+        >
         ${hint ? html`<small class="line">${hint}</small>` : nothing}
         ${lastTest?.items.filter(result => result.channel === channel).map(resultLine)}
       </span>
@@ -99,7 +103,6 @@ function testAdvice() {
 }
 
 /**
- * A store's cloud printer has no row, because its own card shows its state and its test page.
  * @param {string} party
  * @param {Options} options
  * @returns {import('../render.js').Template}
@@ -114,9 +117,7 @@ export function alertsCard(party, { app, asksForEmail = false, afterTest }) {
     ...(email && { email: emailControl(email, asksForEmail, own?.controls.email) }),
   };
   const states = new Map(channels?.items.map(({ channel, state }) => [channel, state]));
-  const names = /** @type {Channel[]} */ (Object.keys(texts.channels)).filter(
-    name => name !== 'printer' && (states.has(name) || controls[name]),
-  );
+  const names = ROWS.filter(name => states.has(name) || controls[name]);
   if (!channels && !names.length) return nothing;
   return html`<section class="card" aria-labelledby="alerts">
     <h2 id="alerts">${texts.title}</h2>

@@ -13,7 +13,6 @@ export default {
     wechat: 'WeChat',
     sms: 'SMS',
     email: 'Email',
-    printer: 'Cloud printer',
     webhook: 'Your own system (webhook)',
   },
   states: {

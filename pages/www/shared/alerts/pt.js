@@ -15,7 +15,6 @@ export default {
     wechat: 'WeChat',
     sms: 'SMS',
     email: 'Email',
-    printer: 'Impressora na nuvem',
     webhook: 'Sistema próprio (webhook)',
   },
   states: {

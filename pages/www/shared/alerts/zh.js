@@ -12,7 +12,6 @@ export default {
     wechat: '微信',
     sms: '短信',
     email: '邮件',
-    printer: '云打印机',
     webhook: '自有系统（Webhook）',
   },
   states: {

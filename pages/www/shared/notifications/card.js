@@ -143,7 +143,7 @@ const switchButton = (isEnabled, toggle, label) =>
  * @param {string} [onText]
  */
 const switchRow = (name, isEnabled, toggle, onText = texts.on) =>
-  html`<li>
+  html`<li class="wrap">
     <span class="grow"><b>${name}</b><small class="line">${isEnabled ? onText : texts.off}</small></span>
     ${switchButton(isEnabled, toggle, switchLabel(name, isEnabled))}
   </li>`;

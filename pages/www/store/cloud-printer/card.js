@@ -94,7 +94,7 @@ function connectedPart(printer) {
   const { machineCode, paperWidth, lastPrintedAt: at } = printer;
   const [latest] = printer.tickets;
   return html`<p>
-      <b>${texts.title} ${machineCode} · ${paperWidth} mm</b>
+      <b>${texts.title} ${machineCode} · ${paperWidth}&nbsp;mm</b>
       <small class="line"
         >${at ? texts.lastPrinted(`${formatDay(localDate(at))} ${formatTime(at)}`) : texts.neverPrinted}</small
       >

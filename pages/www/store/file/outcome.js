@@ -8,6 +8,7 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').ItemImport} ItemImport */
 /** @typedef {NonNullable<NonNullable<ItemImport['changes']>['outcome']>} Outcome */
 
+const GOODS_SHOWN = 3;
 const MOVES_SHOWN = 5;
 
 /**
@@ -52,7 +53,7 @@ export function outcomePart(dryRun, isBrief) {
   ${
     outcome?.firstGoods.length
       ? html`<ul class="list import-goods" aria-label=${texts.firstGoods}>
-          ${outcome.firstGoods.map(goodsRow)}
+          ${outcome.firstGoods.slice(0, GOODS_SHOWN).map(goodsRow)}
         </ul>`
       : nothing
   }
