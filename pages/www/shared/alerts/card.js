@@ -58,14 +58,19 @@ const resultLine = ({ outcome, recipient, error }) =>
  */
 function emailControl({ address, forms }, asksForEmail, own) {
   if (asksForEmail) isEmailOpen ??= !address;
+  const verb = address ? texts.change : texts.add;
   const toggle = () => {
     isEmailOpen = !isEmailOpen;
     redraw();
   };
   return {
     hint: address ? (isEmailOpen ? own?.hint : address) : ownTexts.noAddress.email,
-    button: html`<button aria-expanded=${Boolean(isEmailOpen)} @click=${toggle}>
-      ${address ? texts.change : texts.add}<span class="sr">: ${texts.channels.email}</span>
+    button: html`<button
+      aria-expanded=${Boolean(isEmailOpen)}
+      aria-label="${verb}: ${texts.channels.email}"
+      @click=${toggle}
+    >
+      ${verb}
     </button>`,
     below: isEmailOpen
       ? html`<li>

@@ -205,7 +205,7 @@ function quietTillNote() {
 }
 
 const toolbar = () =>
-  html`<div class="row stock-tools">
+  html`<div class="row">
     <label class="find"
       >${icon('search')}<input
         type="search"
