@@ -166,7 +166,9 @@ function page() {
     : strandedOffers().length && texts.noCourier;
   const newOrderLink =
     name && ringsFor
-      ? html`<a class="note now-rings" href="#/">${icon('bell')}<span>${ringsFor}</span>${icon('go')}</a>`
+      ? html`<section aria-label=${texts.tabs.orders}>
+          <a class="note now-rings" href="#/">${icon('bell')}<span>${ringsFor}</span>${icon('go')}</a>
+        </section>`
       : nothing;
   const notices = storeState.isStaff ? changes(module => module.noticesView()) : nothing;
   if (name === 'deliver' && storeState.isStaff)
