@@ -1,6 +1,5 @@
 /// Formats times for a keeper: without the day if it is today, and with the weekday if it is soon.
 import { now } from '../shared/api.js';
-import { formatEnd } from '../shared/end-time.js';
 import { formatTime, localDate, formatDay, addDays, localTime, commonTexts } from '../shared/i18n.js';
 
 /** @param {string} day `2026-12-24` */
@@ -19,11 +18,16 @@ export const relativeTime = (at, day = localDate(now())) =>
   localDate(at) === day ? formatTime(at) : `${shortDay(localDate(at))} ${formatTime(at)}`;
 
 /**
- * @param {string | number} end
+ * An end at midnight belongs to the day before it.
+ * @param {string} end
  * @param {string} [day] the day that is left out; default: today
  */
-export const relativeEnd = (end, day = localDate(now())) =>
-  formatEnd(end, last => (last === day ? '' : shortDay(last)));
+export function relativeEnd(end, day = localDate(now())) {
+  const last = addDays(localDate(end), -1);
+  return localTime(end) === '00:00'
+    ? commonTexts.midnight(last === day ? '' : shortDay(last)).trim()
+    : relativeTime(end, day);
+}
 
 /**
  * Formats a range of any length. Whole days have no times.
@@ -32,5 +36,5 @@ export const relativeEnd = (end, day = localDate(now())) =>
 export function spanText({ start, end }) {
   const [first, last] = [formatDay(localDate(start)), formatDay(localDate(Date.parse(end) - 1))];
   if (localTime(start) === '00:00' && localTime(end) === '00:00') return first === last ? first : `${first} – ${last}`;
-  return `${first} ${formatTime(start)} – ${formatEnd(end, () => (first === last ? '' : last))}`;
+  return `${first} ${formatTime(start)} – ${first === last ? '' : `${last} `}${relativeEnd(end, localDate(Date.parse(end) - 1))}`;
 }

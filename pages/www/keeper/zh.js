@@ -1,6 +1,4 @@
 /// Chinese texts. en.js has the same keys.
-import { spaced } from '../shared/spaced.js';
-
 export default {
   tabs: {
     day: '今天',
@@ -64,9 +62,9 @@ export default {
   whichStall: '安排哪个摊位？',
   whichOnes: (/** @type {string} */ name, /** @type {number} */ count) => `${name}：借出哪 ${count} 件？`,
   isOut: '已借出',
-  isHandedOut: (/** @type {string} */ what) => spaced`${what}已借出`,
-  isLetIn: (/** @type {string} */ what) => spaced`${what}已开始使用`,
-  isOpen: (/** @type {string} */ what) => spaced`${what}已开门`,
+  isHandedOut: (/** @type {string} */ what) => `已借出：${what}`,
+  isLetIn: (/** @type {string} */ what) => `已开始使用：${what}`,
+  isOpen: (/** @type {string} */ what) => `已开门：${what}`,
   people: (/** @type {number} */ count) => `${count} 人`,
   depositHeld: (/** @type {string} */ sum) => `押金 ${sum} 已冻结`,
   openDoor: '开门',
@@ -94,8 +92,8 @@ export default {
   handBackRest: (/** @type {string} */ sum) => `请退还现金 ${sum}。`,
   depositWaits: '全部归还后再结算押金。',
   notLentAgain: '损坏或丢失的物品不再出借；已有的预约会改用其他物品，没有可用的则提醒居民。',
-  isBack: (/** @type {string} */ what) => spaced`${what}已归还`,
-  isFree: (/** @type {string} */ what) => spaced`${what}已空闲`,
+  isBack: (/** @type {string} */ what) => `已归还：${what}`,
+  isFree: (/** @type {string} */ what) => `已空闲：${what}`,
 
   when: '时间',
   who: '预约人',

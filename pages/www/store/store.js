@@ -13,7 +13,7 @@ import { fetchAll } from '../shared/lists.js';
 import { ringIfNeeded, ringingOffers, openTaskCount, strandedOffers } from './offers.js';
 import { managesAlerts, printAccepted } from './printing.js';
 import { loadStore, storeState } from './store-state.js';
-import { isOpen, statePage, stateName } from './availability.js';
+import { isOpen, stateName } from './availability.js';
 import { texts } from './texts.js';
 
 /** Each tab has its icon and its views; it opens on the first. */
@@ -34,6 +34,7 @@ const hours = lazyView(() => import('./hours.js'));
 const terms = lazyView(() => import('./terms/page.js'));
 const poster = lazyView(() => import('./poster/poster.js'));
 const sales = lazyView(() => import('./sales/sales.js'));
+const state = lazyView(() => import('./state-page.js'));
 const sold = lazyView(() => import('./till/sold.js'));
 const ratings = lazyView(() => import('./ratings/ratings.js'));
 const rounds = lazyView(() => import('./rounds/rounds.js'));
@@ -80,7 +81,7 @@ const VIEWS = {
   store: () => terms(module => module.termsPage()),
   handling: () => terms(module => module.handlingPage()),
   link: () => poster(module => module.posterPage()),
-  state: statePage,
+  state: () => state(module => module.statePage()),
   counter: () => (storeState.servesOrders ? counter(module => module.counterPage()) : orders()),
   courier: () => (storeState.servesOrders ? counter(module => module.counterPage(true)) : orders()),
   members: () => (storeState.isStaff ? members(module => module.membersPage()) : orders()),
@@ -236,6 +237,7 @@ async function openStore(person) {
     () => import('./partial-accept.js'),
     () => import('./stock/stock.js'),
     () => import('./item.js'),
+    () => import('./state-page.js'),
   ])
     queueImport(/** @type {() => Promise<unknown>} */ (load)).catch(() => {});
   setInterval(() => {

@@ -1,6 +1,5 @@
 /// Formats days, times and durations as people say them.
 import { now } from '../../shared/api.js';
-import { formatEnd, isMidnight } from '../../shared/end-time.js';
 import { formatTime, localDate, formatDate, formatDay, addDays, commonTexts, formatClock } from '../../shared/i18n.js';
 import { texts } from './texts.js';
 
@@ -49,7 +48,8 @@ export const dayAndTime = at => texts.dayAtTime(dayInSentence(localDate(at)), sh
  * Formats an end or a deadline as `Thu 31 Dec 9:00` or `midnight today`.
  * @param {string | number} end
  */
-export const dayAndEnd = end => (isMidnight(end) ? formatEnd(end, dayInSentence) : dayAndTime(end));
+export const dayAndEnd = end =>
+  localTime(end) === '00:00' ? commonTexts.midnight(dayInSentence(addDays(localDate(end), -1))) : dayAndTime(end);
 
 /**
  * Formats a time range. An end at midnight is shown as 24:00.
@@ -57,9 +57,9 @@ export const dayAndEnd = end => (isMidnight(end) ? formatEnd(end, dayInSentence)
  * @param {string | number} end
  */
 export function timeSpan(start, end) {
-  const endsTheDay = isMidnight(end) && localDate(start) === localDate(new Date(end).getTime() - 1);
-  return endsTheDay || localDate(start) === localDate(end)
-    ? `${shortTime(start)}–${endsTheDay ? formatClock('24:00') : shortTime(end)}`
+  const isMidnight = localTime(end) === '00:00' && localDate(start) === localDate(new Date(end).getTime() - 1);
+  return isMidnight || localDate(start) === localDate(end)
+    ? `${shortTime(start)}–${isMidnight ? formatClock('24:00') : shortTime(end)}`
     : `${shortTime(start)} – ${dayAndEnd(end)}`;
 }
 
