@@ -79,3 +79,11 @@ test('counts an end at midnight to the day before it', async () => {
   assert.equal(await written('en'), 'midnight Sun 3 Jan|midnight Sun 3 Jan|Mon 4 Jan 00:01|midnight');
   assert.equal(await written('zh'), '1 月 3 日 周日 24:00|1 月 3 日 周日 24:00|1 月 4 日 周一 00:01|24:00');
 });
+
+test("shows a keeper an end at midnight as the day's own", async () => {
+  const { relativeEnd, spanText } = await visit({ city: PORTO })('keeper/times.js');
+  const end = '2026-01-05T00:00:00Z';
+
+  assert.equal(relativeEnd(end, '2026-01-04'), 'midnight');
+  assert.equal(spanText({ start: '2026-01-03T09:00:00Z', end }), 'Sat 3 Jan 09:00 – Sun 4 Jan midnight');
+});

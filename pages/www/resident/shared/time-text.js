@@ -1,6 +1,15 @@
 /// Formats days, times and durations as people say them.
 import { now } from '../../shared/api.js';
-import { formatTime, localDate, formatDate, formatDay, addDays, commonTexts, formatClock } from '../../shared/i18n.js';
+import {
+  formatTime,
+  localDate,
+  formatDate,
+  formatDay,
+  addDays,
+  commonTexts,
+  localTime,
+  formatClock,
+} from '../../shared/i18n.js';
 import { texts } from './texts.js';
 
 export { addDays };
