@@ -13,14 +13,15 @@ import { fetchAll } from '../shared/lists.js';
 import { ringIfNeeded, ringingOffers, openTaskCount, strandedOffers } from './offers.js';
 import { managesAlerts, printAccepted } from './printing.js';
 import { loadStore, storeState } from './store-state.js';
-import { isOpen, statePage, stateName } from './availability.js';
+import { isOpen, stateName } from './availability.js';
 import { texts } from './texts.js';
 
 /** Each tab has its icon and its views; it opens on the first. */
 const TABS = /** @type {const} */ ([
   ['orders', 'bell', ['', 'coming', 'history']],
   ['stock', 'shelf', ['stock']],
-  ['sales', 'till', ['sales', 'sold', 'rounds', 'coupons', 'ratings']],
+  ['deals', 'card', ['rounds', 'coupons']],
+  ['sales', 'till', ['sales', 'sold', 'ratings']],
   ['settings', 'user', ['settings', 'handling', 'hours', 'store', 'link']],
 ]);
 
@@ -33,6 +34,7 @@ const hours = lazyView(() => import('./hours.js'));
 const terms = lazyView(() => import('./terms/page.js'));
 const poster = lazyView(() => import('./poster/poster.js'));
 const sales = lazyView(() => import('./sales/sales.js'));
+const state = lazyView(() => import('./state-page.js'));
 const sold = lazyView(() => import('./till/sold.js'));
 const ratings = lazyView(() => import('./ratings/ratings.js'));
 const rounds = lazyView(() => import('./rounds/rounds.js'));
@@ -79,7 +81,7 @@ const VIEWS = {
   store: () => terms(module => module.termsPage()),
   handling: () => terms(module => module.handlingPage()),
   link: () => poster(module => module.posterPage()),
-  state: statePage,
+  state: () => state(module => module.statePage()),
   counter: () => (storeState.servesOrders ? counter(module => module.counterPage()) : orders()),
   courier: () => (storeState.servesOrders ? counter(module => module.counterPage(true)) : orders()),
   members: () => (storeState.isStaff ? members(module => module.membersPage()) : orders()),
@@ -165,7 +167,9 @@ function page() {
     : strandedOffers().length && texts.noCourier;
   const newOrderLink =
     name && ringsFor
-      ? html`<a class="note now-rings" href="#/">${icon('bell')}<span>${ringsFor}</span>${icon('go')}</a>`
+      ? html`<section aria-label=${texts.tabs.orders}>
+          <a class="note now-rings" href="#/">${icon('bell')}<span>${ringsFor}</span>${icon('go')}</a>
+        </section>`
       : nothing;
   const notices = storeState.isStaff ? changes(module => module.noticesView()) : nothing;
   if (name === 'deliver' && storeState.isStaff)
@@ -233,6 +237,7 @@ async function openStore(person) {
     () => import('./partial-accept.js'),
     () => import('./stock/stock.js'),
     () => import('./item.js'),
+    () => import('./state-page.js'),
   ])
     queueImport(/** @type {() => Promise<unknown>} */ (load)).catch(() => {});
   setInterval(() => {

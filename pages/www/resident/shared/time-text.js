@@ -54,6 +54,13 @@ export const shortTime = at => formatTime(at).replace(/^0/, '');
 export const dayAndTime = at => texts.dayAtTime(dayInSentence(localDate(at)), shortTime(at));
 
 /**
+ * Formats an end or a deadline as `Thu 31 Dec 9:00` or `midnight today`.
+ * @param {string | number} end
+ */
+export const dayAndEnd = end =>
+  localTime(end) === '00:00' ? commonTexts.midnight(dayInSentence(addDays(localDate(end), -1))) : dayAndTime(end);
+
+/**
  * Formats a time range. An end at midnight is shown as 24:00.
  * @param {string | number} start
  * @param {string | number} end
@@ -62,7 +69,7 @@ export function timeSpan(start, end) {
   const isMidnight = localTime(end) === '00:00' && localDate(start) === localDate(new Date(end).getTime() - 1);
   return isMidnight || localDate(start) === localDate(end)
     ? `${shortTime(start)}–${isMidnight ? formatClock('24:00') : shortTime(end)}`
-    : `${shortTime(start)} – ${dayAndTime(end)}`;
+    : `${shortTime(start)} – ${dayAndEnd(end)}`;
 }
 
 /**

@@ -12,7 +12,6 @@ export default {
     wechat: '微信',
     sms: '短信',
     email: '邮件',
-    printer: '云打印机',
     webhook: '自有系统（Webhook）',
   },
   states: {
@@ -21,6 +20,8 @@ export default {
     turned_off: '已关闭',
     not_set_up: '未设置',
   },
+  add: '添加',
+  change: '修改',
   aboutSms: '仅在订单即将因无人接单而失败时发送。门店电话须为手机号。',
   sendTest: '发送测试提醒',
   outcomes: {

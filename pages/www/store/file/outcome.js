@@ -8,6 +8,7 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').ItemImport} ItemImport */
 /** @typedef {NonNullable<NonNullable<ItemImport['changes']>['outcome']>} Outcome */
 
+const GOODS_SHOWN = 3;
 const MOVES_SHOWN = 5;
 
 /**
@@ -26,7 +27,10 @@ function sentence(outcome, rejected) {
   const total = reasons.reduce((sum, key) => sum + counts[key], 0);
   const why = reasons.map(key => texts.reasons[key](counts[key])).join(commonTexts.comma);
   return html`<p class="note ${total > outcome.onSale ? 'hot' : ''}">
-    <span><b>${texts.willBeOnSale(outcome.onSale)}</b> ${total ? texts.cannotBeOrdered(total, why) : nothing}</span>
+    <span
+      ><b class="line">${texts.willBeOnSale(outcome.onSale)}</b>
+      ${total ? texts.cannotBeOrdered(total, why) : nothing}</span
+    >
   </p>`;
 }
 
@@ -49,11 +53,11 @@ export function outcomePart(dryRun, isBrief) {
   ${
     outcome?.firstGoods.length
       ? html`<ul class="list import-goods" aria-label=${texts.firstGoods}>
-          ${outcome.firstGoods.map(goodsRow)}
+          ${outcome.firstGoods.slice(0, GOODS_SHOWN).map(goodsRow)}
         </ul>`
       : nothing
   }
-  ${dryRun.accepted ? html`<p class="soft">${texts.wouldChange(itemCount(dryRun), dryRun.changes?.added ?? 0)}</p>` : nothing}
+  ${dryRun.accepted && !outcome ? html`<p class="soft">${texts.wouldChange(itemCount(dryRun), dryRun.changes?.added ?? 0)}</p>` : nothing}
   ${outcome?.repeated ? html`<p class="soft">${texts.repeatedRows(outcome.repeated)}</p>` : nothing}`;
 }
 
