@@ -2177,6 +2177,7 @@ components:
         collect: {$ref: '#/components/schemas/Collection', description: The payment to collect at the door. Absent for a prepaid order.}
         keptOpen: {type: boolean, description: 'True if the offer stays open because no other courier can take the delivery. `expiresAt` then moves on, and the offer expires early once another courier can take it. Otherwise absent.'}
         answeredAt: {type: string, format: date-time, description: When the offer was answered or ended. Absent while it is open.}
+        rideMetres: {type: integer, format: int32, description: 'The distance from the store to the drop-off, in metres: by bicycle on the street graph if the city has one, else the straight line. The courier tariff pays for this distance.'}
     OpenDelivery:
       type: object
       required: [deliveryId, storeId, pickup, dropoff, readyAt, promiseAt, pay]
@@ -2190,6 +2191,7 @@ components:
         pay: {$ref: '#/components/schemas/Money', description: The courier's pay for this delivery.}
         load: {$ref: '#/components/schemas/BagLoad', description: Absent if the load is unknown.}
         collect: {$ref: '#/components/schemas/Collection', description: The payment to collect at the door. Absent for a prepaid order.}
+        rideMetres: {type: integer, format: int32, description: 'The distance from the store to the drop-off, in metres: by bicycle on the street graph if the city has one, else the straight line. The courier tariff pays for this distance.'}
     OpenDeliveryList:
       type: object
       required: [items]
@@ -2333,6 +2335,7 @@ components:
         courierNearby: {type: boolean, description: 'True if the assigned courier is within 150 m of the store, and has not reported arriving. Shown only to the store and operators. Otherwise absent.'}
         previousDeliveryId: {type: string, format: uuid, description: "The order's ended delivery that this one replaces, for a second trip or another store."}
         nextDeliveryId: {type: string, format: uuid, description: The delivery with which a returned bag went out again.}
+        rideMetres: {type: integer, format: int32, description: 'The distance from the store to the drop-off, in metres: by bicycle on the street graph if the city has one, else the straight line. The courier tariff pays for this distance. Present with `dropoff`, except in a next task and in the responses that assign the delivery.'}
     BagItem:
       type: object
       required: [sku, quantity]

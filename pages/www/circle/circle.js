@@ -237,7 +237,7 @@ function page() {
       </button>
       ${languageSwitch()}
     </header>
-    ${offlineNote(connection, commonTexts.lineLost)} ${circleId ? circlePart(circleId) : emptyPart()} ${dialogView()}`;
+    ${offlineNote(connection)} ${circleId ? circlePart(circleId) : emptyPart()} ${dialogView()}`;
 }
 
 interceptLinks();

@@ -38,7 +38,7 @@ function page() {
   return frame(
     key,
     !isRecord(state) && !isChoosingFirstView,
-    html`${offlineNote(connection, hasRecentAnswer() ? texts.partlyDown : commonTexts.lineLost)}
+    html`${offlineNote(connection, hasRecentAnswer() ? texts.partlyDown : undefined)}
     ${isChoosingFirstView ? loadingPage() : renderPage(key, state.id)} ${dialogView()}`,
   );
 }

@@ -1,13 +1,12 @@
 /// An offer: its route on the map, the pay, the countdown and the two stops.
 import { requestWithRetry, now } from '../shared/api.js';
-import { distance } from '../shared/distance.js';
 import { countdownDial, html, icon, nothing, modal } from '../shared/render.js';
 import { formatTime, formatMoney, commonTexts } from '../shared/i18n.js';
 import { ownPoint } from './position.js';
 import { openStepDialog, collectText, form, runStepAction, closeStepDialog, storeOf } from './step.js';
 import { refreshTrip } from './trip.js';
 import { trip } from './trip-state.js';
-import { fetchMap, placeName, tripMap } from './trip-map.js';
+import { fetchMap, firstLegMetres, placeName, tripMap } from './trip-map.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').CourierOffer} Offer */
@@ -93,12 +92,11 @@ const stopRow = (picture, name, time, metres) =>
   </li>`;
 
 /** @param {Offer} offer */
-function stopList({ storeId, pickup, dropoff, readyAt, pickupEta, promiseAt }) {
-  const here = ownPoint();
+function stopList({ storeId, dropoff, rideMetres, readyAt, pickupEta, promiseAt }) {
   const isReady = Date.parse(readyAt) <= Math.max(now(), Date.parse(pickupEta));
   return html`<ol class="list">
-    ${stopRow('shop', storeOf(storeId).name, isReady ? texts.readyOnArrival : texts.readyAt(formatTime(readyAt)), here ? distance(here, pickup) : undefined)}
-    ${stopRow('home', placeName(dropoff) || texts.customer, commonTexts.deliverBy(formatTime(promiseAt)), distance(pickup, dropoff))}
+    ${stopRow('shop', storeOf(storeId).name, isReady ? texts.readyOnArrival : texts.readyAt(formatTime(readyAt)), firstLegMetres())}
+    ${stopRow('home', placeName(dropoff) || texts.customer, commonTexts.deliverBy(formatTime(promiseAt)), rideMetres)}
   </ol>`;
 }
 

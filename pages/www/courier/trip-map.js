@@ -1,4 +1,5 @@
 /// The trip's map: the route from the courier through each stop. The map code is loaded lazily.
+import { distance } from '../shared/distance.js';
 import { redraw, html, nothing } from '../shared/render.js';
 import { texts } from './texts.js';
 
@@ -33,6 +34,15 @@ const positionKey = ({ lat, lng }) => `${lat.toFixed(4)} ${lng.toFixed(4)}`;
 /** The map's content, cached until a position changes. */
 const current = { places: '', ends: '', picture: /** @type {import('../shared/map/map.js').MapContent} */ ({}) };
 
+/** @type {number | undefined} */
+let firstLeg;
+
+/** The length of the drawn route from the courier to the first stop, in metres; undefined while it is unknown. */
+export const firstLegMetres = () => firstLeg;
+
+/** @param {Point[]} points */
+const lengthOf = points => points.reduce((sum, point, at) => sum + distance(points[at - 1] ?? point, point), 0);
+
 /** @param {Place[]} places */
 async function computeRoute(places) {
   if (!modules) return;
@@ -42,6 +52,8 @@ async function computeRoute(places) {
     places.slice(1).map(({ at }, before) => routeAlongStreets(/** @type {Place} */ (places[before]).at, at)),
   );
   if (keyAtStart !== current.places) return;
+  // Where the map has no streets, the straight line counts.
+  if (places[1]?.isDotted) firstLeg = lengthOf(legs[0]?.length ? legs[0] : places.slice(0, 2).map(({ at }) => at));
   /** @type {import('../shared/map/map.js').Line[]} */
   const lines = legs.map((points, before) =>
     places[before + 1]?.isDotted ? { points, isDotted: true, colour: 'ink' } : { points, colour: 'go' },
@@ -90,6 +102,7 @@ export function tripMap(places, hasButton = false) {
       .slice(places.length > 1 ? 1 : 0)
       .map(({ at }) => positionKey(at))
       .join();
+    if (ends !== current.ends) firstLeg = undefined;
     // Refits only for a new destination, so that the view does not move while the courier pans.
     const points = places.map(({ at }) => at);
     const fit = ends === current.ends ? current.picture.fit : hasButton ? withHeadroom(points) : points;

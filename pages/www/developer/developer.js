@@ -75,8 +75,7 @@ function page() {
         ${commonTexts.logOut}
       </button>
     </header>
-    ${offlineNote(connection, commonTexts.lineLost)}
-    ${platform.chain && ['', 'endpoints'].includes(currentView) ? feedChoice() : nothing}
+    ${offlineNote(connection)} ${platform.chain && ['', 'endpoints'].includes(currentView) ? feedChoice() : nothing}
     ${
       currentView === 'orders'
         ? orders(({ ordersPage }) => ordersPage())

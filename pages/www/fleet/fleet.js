@@ -24,7 +24,7 @@ const page = party =>
         ${commonTexts.logOut}
       </button>
     </header>
-    ${offlineNote(connection, commonTexts.lineLost)}
+    ${offlineNote(connection)}
     ${
       party
         ? urlState().view === 'couriers'

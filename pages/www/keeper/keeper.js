@@ -207,7 +207,7 @@ function page() {
   const [, name = '', id = ''] = currentHash().split('/');
   if (!name || name === 'day' || name === 'paper' || (TAB_OF[name] && name !== 'week')) facilityState.week = '';
   const warning = name ? nothing : alertStatus(module => module.unreachableNote(`facility:${facilityState.id}`));
-  return html`${bar(name)}${offlineNote(connection, commonTexts.lineLost)}${facilityState.isOperator ? nothing : changes(module => module.noticesView())}${warning}${view(name, id)}`;
+  return html`${bar(name)}${offlineNote(connection)}${facilityState.isOperator ? nothing : changes(module => module.noticesView())}${warning}${view(name, id)}`;
 }
 
 /** @param {import('./facility.js').Facility[]} facilities */

@@ -2,7 +2,7 @@
 export default {
   test: '测试订单',
   goods: (/** @type {string[]} */ names, /** @type {number} */ more) =>
-    names.join('、') + (more ? `等 ${names.length + more} 种` : ''),
+    names.join('、') + (more ? `${/\w$/.test(names.join()) ? ' ' : ''}等 ${names.length + more} 种` : ''),
   homeAt: (/** @type {string} */ time) => `预计 ${time} 送达`,
   inLockerAt: (/** @type {string} */ time) => `预计 ${time} 入柜`,
   by: (/** @type {string} */ time) => `预计 ${time} 前送达`,

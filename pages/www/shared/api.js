@@ -44,11 +44,24 @@ export class ApiError extends Error {
 
 /** A network failure, timeout or temporary error. The request may be retried. */
 export class UnavailableError extends Error {
-  /** @param {number} [retryAfter] the delay before a retry, in ms */
+  /** @param {number} [retryAfter] the delay before a retry, in ms; absent if the server did not respond */
   constructor(retryAfter) {
     super('away');
     this.retryAfter = retryAfter;
+    this.isBusy = retryAfter !== undefined;
   }
+}
+
+/** The minimum delay before a failed read is retried. */
+export const RETRY_MS = 3000;
+
+/**
+ * Calls `retry` after a pause if the failure is temporary.
+ * @param {unknown} failure
+ * @param {() => unknown} retry checks that the response is still needed
+ */
+export function retryLater(failure, retry) {
+  if (failure instanceof UnavailableError) setTimeout(retry, Math.max(RETRY_MS, failure.retryAfter ?? 0));
 }
 
 /** Create one key for each user action, so that retries take effect only once. */
@@ -61,8 +74,8 @@ export const sleep = ms => new Promise(done => setTimeout(done, ms));
 /** i18n.js sets `load`, which adds the messages of all problem codes to `commonTexts.problems`. */
 export const errorMessages = { load: async () => {} };
 
-/** connection.js sets `onEnd`, which gets the outcome of each GET that its caller did not abort. */
-export const reads = { onEnd: /** @type {(path: string, isUnavailable: boolean) => void} */ (() => {}) };
+/** connection.js sets `onEnd`, which gets the status of each GET that its caller did not abort; 0 if it has none. */
+export const reads = { onEnd: /** @type {(path: string, status: number) => void} */ (() => {}) };
 
 const RETRYABLE_STATUSES = new Set([429, 502, 503, 504]);
 
@@ -113,13 +126,13 @@ export async function sendRequest(method, path, options = {}) {
               : JSON.stringify(options.body),
       }));
   } catch {
-    if (method === 'GET' && !options.signal?.aborted) reads.onEnd(path, true);
+    if (method === 'GET' && !options.signal?.aborted) reads.onEnd(path, 0);
     throw new UnavailableError();
   } finally {
     clearTimeout(timer);
   }
   updateClockOffset(response);
-  if (method === 'GET') reads.onEnd(path, response.status > 501);
+  if (method === 'GET') reads.onEnd(path, response.status);
   if (response.ok || response.status === 304) return response;
   // A reverse proxy may send `Retry-After` as a date, which counts as one second; callers add their own backoff.
   if (RETRYABLE_STATUSES.has(response.status))

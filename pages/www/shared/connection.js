@@ -10,8 +10,8 @@ const MIN_OUTAGE_MS = 1000;
 /** A failed read that is not retried within this time is a background check, or belongs to a closed view. */
 const RETRIED_WITHIN_MS = 8000;
 
-/** The connection status that views render. */
-export const connection = { isUp: true, lostAt: 0 };
+/** The connection status that views render. `isBusy`: the network works, and the server causes the outage. */
+export const connection = { isUp: true, isBusy: false, lostAt: 0 };
 
 /** @type {Set<() => void>} */
 const listeners = new Set();
@@ -30,6 +30,7 @@ const failedReads = new Map();
 let isReachable = true;
 let unreachableSince = 0;
 let isPinging = false;
+let lastFailedStatus = 0;
 let answeredAt = -Infinity;
 
 /** Whether the server has answered a read lately. During an outage, only a part of it is then unavailable. */
@@ -43,18 +44,20 @@ export function updateConnection() {
     if (performance.now() - last > RETRIED_WITHIN_MS) failedReads.delete(path);
   const hasOutage = [...failedReads.values()].some(({ first, last }) => last - first >= MIN_OUTAGE_MS);
   const isUp = isReachable && failingPaths.size === 0 && !hasOutage;
-  if (isUp === connection.isUp) return;
-  connection.isUp = isUp;
-  connection.lostAt = isUp ? 0 : Date.now();
+  const isBusy = !isUp && isReachable && lastFailedStatus > 0;
+  if (isUp === connection.isUp && isBusy === connection.isBusy) return;
+  Object.assign(connection, { isUp, isBusy, lostAt: isUp ? 0 : connection.lostAt || Date.now() });
   for (const listener of listeners) listener();
 }
 
-reads.onEnd = (url, isUnavailable) => {
+reads.onEnd = (url, status) => {
   const [path = ''] = url.split('?');
   if (!path.startsWith('/v1/')) return;
   const last = performance.now();
-  if (isUnavailable) failedReads.set(path, { first: failedReads.get(path)?.first ?? last, last });
-  else {
+  if (!status || status > 501) {
+    failedReads.set(path, { first: failedReads.get(path)?.first ?? last, last });
+    lastFailedStatus = status;
+  } else {
     failedReads.delete(path);
     answeredAt = last;
   }

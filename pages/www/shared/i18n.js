@@ -113,7 +113,7 @@ export class UserError extends Error {}
  */
 export function errorMessage(failure) {
   if (failure instanceof UserError) return failure.message;
-  if (failure instanceof UnavailableError) return commonTexts.problems.unavailable;
+  if (failure instanceof UnavailableError) return failure.isBusy ? commonTexts.busy : commonTexts.problems.unavailable;
   if (!(failure instanceof ApiError)) return commonTexts.problems.internal_error;
   /** @type {Record<string, string>} */
   const messages = commonTexts.problems;

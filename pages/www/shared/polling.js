@@ -1,6 +1,6 @@
 /// Polling for data without change events: it is reloaded at intervals while it is rendered, and after the device
 /// wakes.
-import { UnavailableError, now } from './api.js';
+import { RETRY_MS, UnavailableError, now } from './api.js';
 import { getJson } from './lists.js';
 import { loading, redraw } from './render.js';
 import { onWake } from './wake.js';
@@ -12,8 +12,6 @@ import { onWake } from './wake.js';
  */
 
 const TICK_MS = 1000;
-/** The delay before a retry while the API is unavailable. */
-const RETRY_MS = 3000;
 /** @type {Set<{isDue: (isForced: boolean) => boolean, reload: () => Promise<void>}>} */
 const pollers = new Set();
 

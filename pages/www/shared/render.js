@@ -170,10 +170,10 @@ export const countdownDial = (fraction, digits, unit, more = '') =>
 
 /**
  * A banner that is shown while the connection is down.
- * @param {{isUp: boolean}} connection
- * @param {string} text
+ * @param {{isUp: boolean, isBusy: boolean}} connection
+ * @param {string} [text]
  */
-export const offlineNote = (connection, text) =>
+export const offlineNote = (connection, text = connection.isBusy ? commonTexts.lineBusy : commonTexts.lineLost) =>
   html`<div role="status">
     ${connection.isUp ? nothing : html`<p class="note hot lost">${icon('offline')}<span>${text}</span></p>`}
   </div>`;

@@ -1,5 +1,5 @@
 /// Starts an app that needs a login.
-import { UnavailableError, errorMessages, logIn, logOut, loadSession } from './api.js';
+import { UnavailableError, errorMessages, logIn, logOut, loadSession, retryLater } from './api.js';
 import { redraw, html, icon, showPage } from './render.js';
 import { onConnectionChange, watchConnection } from './connection.js';
 import { errorMessage, commonTexts } from './i18n.js';
@@ -60,8 +60,9 @@ export function startApp(roles, onReady, options = {}) {
  * @param {Options} options
  */
 async function openApp(roles, onReady, options) {
+  let person;
   try {
-    const person = await (options.loadOfflineUser ?? loadSession)();
+    person = await (options.loadOfflineUser ?? loadSession)();
     if (!person) {
       showNotice(
         'user',
@@ -69,7 +70,7 @@ async function openApp(roles, onReady, options) {
         html`<button class="go" @click=${() => logIn(true)}>${commonTexts.logIn}</button>`,
       );
       logIn();
-    } else if (roles.length && !roles.some(role => person.roles.includes(role))) {
+    } else if (roles.length && !person.roles.some(role => roles.includes(role))) {
       showNoAccess('lock', commonTexts.notForThisLogin);
     } else {
       await onReady(person);
@@ -86,7 +87,8 @@ async function openApp(roles, onReady, options) {
           </p>
         </main>`,
     );
-    if (options.isAlwaysOn && failure instanceof UnavailableError)
-      setTimeout(() => openApp(roles, onReady, options), 5000);
+    if (options.isAlwaysOn || !person) retryLater(failure, () => openApp(roles, onReady, options));
+    // The other apps cannot start twice in one page.
+    else if (failure instanceof UnavailableError && failure.isBusy) retryLater(failure, () => location.reload());
   }
 }

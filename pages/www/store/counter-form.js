@@ -1,6 +1,6 @@
 /// The order that is being taken at the counter: its fields, its draft and its quote.
 import { toMinor } from '../shared/amounts.js';
-import { requestJson, newIdempotencyKey, sleep } from '../shared/api.js';
+import { requestJson, newIdempotencyKey, retryLater, sleep } from '../shared/api.js';
 import { city } from '../shared/city.js';
 import { loadDraft, saveDraft } from '../shared/draft.js';
 import { errorMessage } from '../shared/i18n.js';
@@ -120,6 +120,7 @@ export function refreshQuote() {
       failure => {
         if (requestNumber === quoteRequests) {
           quoteState.error = errorMessage(failure);
+          retryLater(failure, () => requestNumber === quoteRequests && refreshQuote());
           redraw();
         }
       },

@@ -156,7 +156,7 @@ function reviewNote(name) {
 
 function page() {
   const [, name = '', id = ''] = currentHash().split('/');
-  const statusNotes = html`${offlineNote(connection, commonTexts.lineLost)}
+  const statusNotes = html`${offlineNote(connection)}
     <p class="sr" role="status">${ringingOffers().length ? texts.newOrders(ringingOffers().length) : ''}</p>`;
   if (name === 'part') return html`${partialAccept(module => module.partialAcceptPage(id))}${statusNotes}`;
   // Other views link to the board while an order rings.

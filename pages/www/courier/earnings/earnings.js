@@ -1,6 +1,5 @@
 /// The courier's earnings: today's pay and trips, the cash to hand in, and the statement of earlier days.
 import { requestJson } from '../../shared/api.js';
-import { distance } from '../../shared/distance.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { helpLink } from '../../shared/help.js';
 import { startPolling, cachedResource } from '../../shared/polling.js';
@@ -46,7 +45,7 @@ function describe(line) {
     title: delivery && storeName(delivery),
     amount: line.net.amount + collected,
     note: [
-      delivery?.dropoff && courierTexts.distance(distance(delivery.pickup, delivery.dropoff)),
+      delivery?.rideMetres && courierTexts.distance(delivery.rideMetres),
       collected > 0 && texts.collected(formatMoney({ ...line.net, amount: collected })),
     ]
       .filter(Boolean)

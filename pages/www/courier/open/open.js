@@ -1,6 +1,5 @@
 /// The deliveries that an idle courier can take without an offer, such as one that they declined or missed.
 import { ApiError, requestJson, requestWithRetry } from '../../shared/api.js';
-import { distance } from '../../shared/distance.js';
 import { redraw, html, nothing, repeat } from '../../shared/render.js';
 import { UserError, formatMoney, formatTime, commonTexts } from '../../shared/i18n.js';
 import { collectNote, form, runStepAction, storeOf } from '../step.js';
@@ -48,7 +47,7 @@ const card = delivery =>
       ${[
         courierTexts.readyAt(formatTime(delivery.readyAt)),
         commonTexts.deliverBy(formatTime(delivery.promiseAt)),
-        courierTexts.distance(distance(delivery.pickup, delivery.dropoff)),
+        delivery.rideMetres && courierTexts.distance(delivery.rideMetres),
         delivery.load && courierTexts.load(delivery.load.weightGrams / 1000, delivery.load.cold),
       ]
         .filter(Boolean)

@@ -12,7 +12,7 @@ import { cachedGet, refresh, loadErrorOf, withData } from '../shared/cache.js';
 import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
 import { withWalk } from './about.js';
 import { saveCalendarFile } from './calendar-file.js';
-import { opensLock } from './code-kind.js';
+import { mayHaveKeypad, opensLock } from './code-kind.js';
 import { pictureOf } from './listing/listing.js';
 import { bookingSummary, stateText } from './my-bookings.js';
 import { useFacilityClock } from './time-picker.js';
@@ -46,6 +46,13 @@ const resourcesOf = booking => booking.lines.map(line => cachedGet(`/v1/resource
 
 /** @param {Booking} booking */
 const isLoan = booking => resourcesOf(booking).some(resource => resource?.kind === 'items' && !isStall(resource));
+
+/**
+ * Whether the rooms are used without staff, so that the booking starts by itself.
+ * @param {Booking} booking
+ */
+const isUnstaffed = booking =>
+  resourcesOf(booking).every(resource => resource?.kind === 'room' && resource.rules.selfService);
 
 /**
  * Whether every request for these parts has ended. The page waits for that, so that it does not jump.
@@ -151,19 +158,16 @@ export function codeCard(booking) {
     return loadErrorOf(accessPath(booking)) instanceof ApiError
       ? html`<p class="note">${icon('key')}<span>${commonTexts.problems.no_access_code}</span></p>`
       : withData(accessPath(booking), () => nothing);
-  if (opensLock(resourcesOf(booking), access) || !booking.deskCode) return doorCodeCard(booking, access);
-  return card(
-    commonTexts.codes.booking,
-    booking.deskCode,
-    deskHint(booking),
-    // The server does not know which tools lie in a box whose keypad checks the door code.
-    isLoan(booking)
-      ? html`<details class="exact">
-          <summary>${texts.selfService}</summary>
-          <p><small>${commonTexts.codes.door}</small><b class="say">${formatCode(access.code)}</b></p>
-        </details>`
-      : nothing,
-  );
+  if (opensLock(access) || !booking.deskCode) return doorCodeCard(booking, access);
+  // The server does not know which boxes and doors have a keypad that checks the door code.
+  const keypad = isLoan(booking) ? texts.selfService : mayHaveKeypad(resourcesOf(booking)) && texts.atKeypad;
+  const folded = keypad
+    ? html`<details class="exact">
+        <summary>${keypad}</summary>
+        <p><small>${commonTexts.codes.door}</small><b class="say">${formatCode(access.code)}</b></p>
+      </details>`
+    : nothing;
+  return isUnstaffed(booking) ? folded : card(commonTexts.codes.booking, booking.deskCode, deskHint(booking), folded);
 }
 
 /**
@@ -179,15 +183,15 @@ function steps(booking, facility) {
   /** @type {[string, string][]} */
   const all = [
     [texts.goTo(nameOf(facility)), withWalk(addressOf(facility), facility)],
-    access && opensLock(resources, access)
-      ? [texts.enterCode, access.locks?.length ? texts.orUnlock(dayAndTime(access.validFrom)) : texts.orAskKeeper]
-      : [texts.showCode, isLoan(booking) ? texts.keeperHandsOut : ''],
+    access && opensLock(access)
+      ? [texts.enterCode, texts.orUnlock(dayAndTime(access.validFrom))]
+      : [isUnstaffed(booking) ? '' : texts.showCode, isLoan(booking) ? texts.keeperHandsOut : ''],
     [
       isLoan(booking) ? texts.returnBy(end) : isAttended ? texts.endsAt(end) : texts.leaveBy(end),
       booking.charges?.deposit.amount ? texts.depositAfterCheck : '',
     ],
   ];
-  return booking.state === 'in_use' ? all.slice(2) : all;
+  return booking.state === 'in_use' ? all.slice(2) : all.filter(([title]) => title);
 }
 
 /** @param {Booking} booking */

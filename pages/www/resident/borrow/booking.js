@@ -46,6 +46,11 @@ const history = lazyView(
   () => /** @type {import('../../shared/render.js').Template} */ (nothing),
 );
 
+const series = lazyView(
+  () => import('./weekly/series.js'),
+  () => /** @type {import('../../shared/render.js').Template} */ (nothing),
+);
+
 /**
  * What staff corrected or refunded, and the links to the series and to the keeper.
  * @param {Booking} booking
@@ -101,15 +106,23 @@ function heldCard(booking) {
   const left = minutesTo(booking.heldUntil ?? now());
   const { isPaying, isRefused } = paymentsOf(booking, each => !each.until);
   if (!left && !isPaying) return endedCard(booking, texts.holdOver);
-  return html`<section class="card now" aria-labelledby="held">
-    <header class="head">
+  const head = html`<header class="head">
       <h2 id="held">${texts.heldFor}</h2>
       <p>${dayAndSpan(booking.start, booking.end)}</p>
       ${left > 60 ? nothing : countdownDial(left / 15, left, commonTexts.minutes)}
     </header>
     ${left > 60 ? html`<p>${texts.confirmBy(dayAndTime(booking.heldUntil ?? now()))}</p>` : nothing}${
       booking.sign ? html`<p class="written"><small>${texts.sign}</small>${booking.sign}</p>` : nothing
-    }
+    }`;
+  const giveUp = html`<button class="plain" ?disabled=${actionState.isBusy || isPaying} @click=${() => cancel(booking)}>
+    ${texts.giveUp}
+  </button>`;
+  // One payment covers all held dates of a series.
+  if (booking.seriesId && amountDue(booking))
+    return html`<section class="card now" aria-labelledby="held">${head}</section>
+      ${actionError()}${withData(`/v1/booking-series/${booking.seriesId}`, dates => series(({ payPart }) => payPart(dates, booking.bookingId)))}${giveUp}`;
+  return html`<section class="card now" aria-labelledby="held">
+    ${head}
     ${
       booking.charges && amountDue(booking)
         ? html`<dl class="bill">
@@ -156,9 +169,7 @@ function heldCard(booking) {
           </button>`
         : nothing
     }
-    <button class="plain" ?disabled=${actionState.isBusy || isPaying} @click=${() => cancel(booking)}>
-      ${texts.giveUp}
-    </button>
+    ${giveUp}
   </section>`;
 }
 

@@ -157,7 +157,7 @@ export default {
   goTo: place => `Go to ${place}`,
   enterCode: 'Enter the code at the door',
   orUnlock: time => `Or unlock it on this page from ${time}`,
-  orAskKeeper: 'If there is no keypad, give the keeper your name',
+  atKeypad: 'If the door has a keypad',
   showCode: 'Show the code at the desk',
   keeperHandsOut: 'The keeper hands it to you',
   returnBy: time => `Return it by ${time}`,

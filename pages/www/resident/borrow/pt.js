@@ -160,7 +160,7 @@ export default {
   goTo: place => `Dirija-se a ${place}`,
   enterCode: 'Digite o código na porta',
   orUnlock: time => `Ou abra-a nesta página a partir de ${time}`,
-  orAskKeeper: 'Se não houver teclado, diga o seu nome ao balcão',
+  atKeypad: 'Se a porta tiver teclado',
   showCode: 'Mostre o código ao balcão',
   keeperHandsOut: 'O responsável entrega-lhe o artigo',
   returnBy: time => `Devolva até ${time}`,

@@ -156,7 +156,7 @@ export default {
   goTo: (/** @type {string} */ place) => `前往${place}`,
   enterCode: '在门锁上输入开门密码',
   orUnlock: (/** @type {string} */ time) => `${time} 起也可在本页点“开门”`,
-  orAskKeeper: '如果没有密码锁，请向管理员报姓名',
+  atKeypad: '门上有密码锁时',
   showCode: '到前台出示预约码',
   keeperHandsOut: '管理员会把物品交给您',
   returnBy: (/** @type {string} */ time) => `${time} 前归还`,

@@ -28,7 +28,9 @@ export default {
     unavailable: 'The booking was cancelled, because the item was not returned in time.',
     worker_absent: 'The visit was cancelled, because no worker came in time.',
   },
-  youAsked: 'You had asked for that.',
+  cancelledAsAsked: 'Staff cancelled the booking, as you asked.',
+  cancelledWithRefund: sum => `Booking cancelled · ${sum} refunded`,
+  cancelledWithFee: sum => `Cancelled · ${sum} fee`,
   noCharge: 'You pay nothing.',
   refused: 'Your request was not approved.',
   refusals: {

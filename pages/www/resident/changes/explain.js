@@ -1,6 +1,6 @@
 /// Says what someone else has changed, why, and what it means for the resident's money.
 import { refundReason } from '../../shared/booking-history/history.js';
-import { paidBack } from '../../shared/booking-history/paid-back.js';
+import { paidBack, paymentsToReturn } from '../../shared/booking-history/paid-back.js';
 import { texts as historyTexts } from '../../shared/booking-history/texts.js';
 import { formatMoney } from '../../shared/i18n.js';
 import { storeNameIn } from '../../shared/names.js';
@@ -72,13 +72,13 @@ function bookingCancellation({ bookingId, reason }) {
   const booking = cachedGet(`/v1/bookings/${bookingId}`);
   const why = booking?.cancellationReason;
   const checkouts = booking?.payments?.some(each => each.checkout) && cachedGet(`/v1/bookings/${bookingId}/checkouts`);
+  const refunds = paidBack(booking ? [booking] : [], checkouts || undefined);
   return [
-    textIn(texts.cancellations, reason) ?? texts.cancellations.cancelled_by_keeper,
     why === 'resident_asked'
-      ? texts.youAsked
-      : why !== 'other' && because(why && historyTexts.cancellationReasons[why]),
-    texts.noCharge,
-    ...paidBack(booking ? [booking] : [], checkouts || undefined),
+      ? texts.cancelledAsAsked
+      : (textIn(texts.cancellations, reason) ?? texts.cancellations.cancelled_by_keeper),
+    why !== 'resident_asked' && why !== 'other' && because(why && historyTexts.cancellationReasons[why]),
+    ...(refunds.length ? refunds : [texts.noCharge]),
   ];
 }
 
@@ -208,6 +208,21 @@ const SENTENCES = {
   'recycling.weigh_in_reviewed.v1': ({ decision, credited }) =>
     decision === 'refuse' ? [texts.weightRefused] : [texts.weightChecked, texts.credit(formatMoney(credited))],
 };
+
+/**
+ * One short line for a cancellation that moves money, because Home cuts off the rest.
+ * @param {import('./feed.js').Change} change
+ * @returns {string} empty for other changes
+ */
+export function headline({ type, data }) {
+  if (type === 'order.cancelled.v1' || type === 'recycling.pickup_cancelled.v1')
+    return data.fee?.amount ? texts.cancelledWithFee(formatMoney(data.fee)) : '';
+  const booking = type === 'booking.cancelled.v1' && cachedGet(`/v1/bookings/${data.bookingId}`);
+  const sums = booking ? paymentsToReturn(booking).map(({ amount }) => amount) : [];
+  return sums[0]
+    ? texts.cancelledWithRefund(formatMoney({ ...sums[0], amount: sums.reduce((all, { amount }) => all + amount, 0) }))
+    : '';
+}
 
 /**
  * Chinese has no space after a full stop.

@@ -10,13 +10,14 @@ const views = lazyView(
 
 /**
  * The notices on Home and Orders, which stay until they are read: one for each record, the newest first.
+ * @param {boolean} [isBrief] whether a row has one line
  * @returns {((after?: import('../../shared/render.js').Template) => unknown)[]} each renders a row, and loads its details
  */
-export function noticeRows() {
+export function noticeRows(isBrief) {
   const unread = unreadChanges();
   return [...new Set(unread.map(recordOf).reverse())].map(id => after => {
     const changes = unread.filter(change => recordOf(change) === id);
-    const row = views(({ notice }) => notice(changes, after));
+    const row = views(({ notice }) => notice(changes, after, isBrief));
     return html`<li class="notice">${row === nothing ? html`<p class="ghost grow"></p>` : row}</li>`;
   });
 }

@@ -30,7 +30,9 @@ export default {
     unavailable: 'A reserva foi cancelada, porque o artigo não foi devolvido a tempo.',
     worker_absent: 'A visita foi cancelada, porque ninguém chegou a tempo.',
   },
-  youAsked: 'Foi a seu pedido.',
+  cancelledAsAsked: 'A equipa cancelou a reserva, a seu pedido.',
+  cancelledWithRefund: sum => `Cancelada · ${sum} devolvidos`,
+  cancelledWithFee: sum => `Cancelada · taxa de ${sum}`,
   noCharge: 'Não paga nada.',
   refused: 'O seu pedido não foi aprovado.',
   refusals: {

@@ -5,7 +5,7 @@ import { bookingTitle, pickupTitle } from '../home/entries.js';
 import { goodsSummary, shortNumber } from '../orders.js';
 import { cachedGet } from '../shared/cache.js';
 import { dayAndSpan, dayAndTime } from '../shared/time-text.js';
-import { explain, refusalSentences } from './explain.js';
+import { explain, headline, refusalSentences } from './explain.js';
 import { markRead, recordOf } from './feed.js';
 import { texts } from './texts.js';
 
@@ -50,20 +50,22 @@ function subjectOf({ data: { orderId, bookingId, pickupId, weighInId } }) {
 /**
  * @param {Change[]} changes the unread ones of one record, oldest first
  * @param {import('../../shared/render.js').Template} [after] stands at the end of the row
+ * @param {boolean} [isBrief]
  */
-export function notice(changes, after = nothing) {
+export function notice(changes, after = nothing, isBrief = false) {
   const latest = changes[changes.length - 1];
   if (!latest) return nothing;
   const id = recordOf(latest);
   const [path, title = texts.changed] = subjectOf(latest);
+  const text = (isBrief && headline(latest)) || changes.map(explain).join('\n');
   const read = () => {
     markRead(id);
     redraw();
   };
   return html`<a href=${path} @click=${() => markRead(id)}
-      >${icon('bell', 'faint')}
+      >${after === nothing ? icon('bell', 'faint') : nothing}
       <div class="grow" role="status">
-        <p class="written">${changes.map(explain).join('\n')}</p>
+        <p class="written">${text}</p>
         <b>${title}</b><span class="sr">${texts.details}</span>
       </div></a
     ><button class="plain" @click=${read}>${commonTexts.seen}</button>${after}`;

@@ -26,7 +26,9 @@ export default {
     unavailable: '上一位借用人未按时归还，预约已取消。',
     worker_absent: '服务人员未按时上门，预约已取消。',
   },
-  youAsked: '这是应您的要求取消的。',
+  cancelledAsAsked: '已按您的要求取消预约。',
+  cancelledWithRefund: (/** @type {string} */ sum) => `预约已取消 · 退 ${sum}`,
+  cancelledWithFee: (/** @type {string} */ sum) => `已取消 · 收费 ${sum}`,
   noCharge: '您无需付款。',
   refused: '您的预约未通过审核。',
   refusals: {

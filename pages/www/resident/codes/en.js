@@ -13,6 +13,7 @@ export default {
   bin: name => `Bin at ${name}`,
   until: time => `Valid until ${time}`,
   from: time => `Valid from ${time}`,
+  keypad: code => `Keypad, if any: ${code}`,
   look: 'Details',
   nothing: 'No active codes',
   nothingWhy: 'Your delivery, collection, locker and door codes appear here.',

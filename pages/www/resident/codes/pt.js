@@ -16,6 +16,7 @@ export default {
   bin: name => `Contentor em ${name}`,
   until: time => `Válido até ${time}`,
   from: time => `Válido a partir de ${time}`,
+  keypad: code => `Teclado, se houver: ${code}`,
   look: 'Detalhes',
   nothing: 'Sem códigos de momento',
   nothingWhy: 'Os códigos de compras, reservas e cacifos aparecem aqui.',

@@ -2,7 +2,7 @@
 import { ApiError, now } from '../../shared/api.js';
 import { allOf } from '../../shared/lists.js';
 import { inLanguage, lineNameOf, nameOf } from '../../shared/names.js';
-import { opensLock } from '../borrow/code-kind.js';
+import { mayHaveKeypad, opensLock } from '../borrow/code-kind.js';
 import { saveStored, loadStored } from '../offline.js';
 import { expectedAt, formatMoment } from '../orders.js';
 import { me } from '../shared/frame.js';
@@ -115,7 +115,7 @@ function bookingCode(booking) {
   const title = resources.map(nameOf).join(texts.comma);
   const path = `/resident/borrow/#/booking/${booking.bookingId}`;
   const from = Date.parse(access?.validFrom ?? booking.start);
-  if (access && opensLock(resources, access)) {
+  if (access && opensLock(access)) {
     const small = from > now() ? texts.from(dayAndTime(from)) : texts.until(dayAndTime(access.validUntil));
     return { kind: 'door', code: access.code, title, small, from, until: Date.parse(access.validUntil), path };
   }
@@ -124,8 +124,18 @@ function bookingCode(booking) {
     return (
       access && { kind: 'arrival', code: access.code, title, small, from, until: Date.parse(booking.end) + HOUR, path }
     );
+  // Only this page works offline, so it also has the code for a keypad.
+  const keypad = access && mayHaveKeypad(resources) ? ` · ${texts.keypad(access.code)}` : '';
   return booking.deskCode
-    ? { kind: 'booking', code: booking.deskCode, title, small, from, until: Date.parse(booking.end), path }
+    ? {
+        kind: 'booking',
+        code: booking.deskCode,
+        title,
+        small: small + keypad,
+        from,
+        until: Date.parse(booking.end),
+        path,
+      }
     : null;
 }
 

@@ -12,6 +12,7 @@ export default {
   bin: (/** @type {string} */ name) => `${name}回收箱`,
   until: (/** @type {string} */ time) => `${time} 前有效`,
   from: (/** @type {string} */ time) => `${time} 起有效`,
+  keypad: (/** @type {string} */ code) => `如有密码锁，输入 ${code}`,
   look: '查看详情',
   nothing: '暂无可用的码',
   nothingWhy: '收货码、自提码、取件码和开门密码都会显示在这里。',

@@ -78,7 +78,7 @@ export function activityRows(isReserved) {
     .sort(byUrgency);
   /** @type {((after: import('./rows.js').Template) => unknown)[]} */
   const rows = entries.map(entry => after => entryRow(entry, after));
-  rows.splice(entries.filter(entry => entry.alert || entry.isRunning).length, 0, ...noticeRows());
+  rows.splice(entries.filter(entry => entry.alert || entry.isRunning).length, 0, ...noticeRows(true));
   const failure = [orders, bookings, pickups]
     .map(path => path && !cachedGet(path) && loadErrorOf(path))
     .find(each => each instanceof UnavailableError);

@@ -11,7 +11,7 @@ import { couponStrip } from '../coupons/nearby.js';
 import { me, openPage, tabs } from '../shared/frame.js';
 import { errorNote, refreshOnEvents, cachedGet, refreshEvery, refresh, loadErrorOf } from '../shared/cache.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
-import { openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
+import { lineKey, openBasket, syncBasketAcrossTabs } from '../shop/basket.js';
 import { checkPendingOrder } from '../shop/pending-order.js';
 import { cartBar } from '../shop/cart-bar.js';
 import {
@@ -46,6 +46,16 @@ const SERVICES = /** @type {const} */ ([
 ]);
 const MAX_CATEGORIES = 10;
 const MAX_TILES = 6;
+/** Other countries, such as those of the EU, require the price per kilogram or litre beside every price. */
+const HAS_UNIT_PRICES = city.country !== 'CN';
+/** A narrower screen hides the tiles that do not fit into one row. */
+const wide = matchMedia('(min-width: 48em)');
+
+/**
+ * The items of the rows that this render has shown, by `lineKey`.
+ * @type {Set<string>}
+ */
+const shown = new Set();
 
 const sections = topDown();
 const largeSections = topDown();
@@ -147,10 +157,16 @@ function tile(product) {
   if (!size) return nothing;
   return html`<li>
     ${productPicture(product)}${nameButton(product)}
-    <p>${priceOf(size, product.sizes.length > 1)} <small>${sizesOf(product)}</small></p>
+    <p>${priceOf(size, product.sizes.length > 1)} <small>${sizesOf(product, '', HAS_UNIT_PRICES)}</small></p>
     ${isSoldOut(product) ? html`<span class="chip off">${shopTexts.soldOut}</span>` : compactAddButton(product, size)}
   </li>`;
 }
+
+/**
+ * Whether no row above shows the product.
+ * @param {Product} product
+ */
+const isNew = ({ sizes }) => !sizes.some(size => shown.has(lineKey(size)));
 
 /**
  * @param {string} title
@@ -158,18 +174,22 @@ function tile(product) {
  * @param {string} path
  * @param {Product[]} products
  */
-const productRow = (title, link, path, products) =>
-  products.length
+function productRow(title, link, path, products) {
+  const tiles = products.slice(0, MAX_TILES);
+  for (const { sizes } of tiles.slice(0, wide.matches ? MAX_TILES : textSize() ? 2 : 3))
+    for (const size of sizes) shown.add(lineKey(size));
+  return tiles.length
     ? html`<section class="card shelf">
         <div class="title">
           <h2>${title}</h2>
           <a href=${path}>${link}</a>
         </div>
         <ul class="tiles">
-          ${repeat(products.slice(0, MAX_TILES), product => product.id, tile)}
+          ${repeat(tiles, product => product.id, tile)}
         </ul>
       </section>`
     : nothing;
+}
 
 /** Renders a row for repeating the last completed order, at today's prices. */
 function orderAgainRow() {
@@ -178,17 +198,18 @@ function orderAgainRow() {
   const sizes = findSizes(itemsOf(order));
   // The row repeats the whole order, and age-restricted goods are never suggested.
   if (sizes.some(({ product }) => product.ageRestricted)) return nothing;
+  const products = sizes.map(({ product, size }) => ({ ...product, id: size.storeId + size.sku, sizes: [size] }));
   return productRow(
     texts.orderAgain,
     texts.addAll,
     `/resident/shop/?again=${order.orderId}#/basket`,
-    sizes.map(({ product, size: bought }) => ({ ...product, id: bought.storeId + bought.sku, sizes: [bought] })),
+    products.some(isNew) ? products.filter(isNew) : products,
   );
 }
 
 function popularRow() {
   const popular = productsOf(cachedGet(popularPath()));
-  const onSale = popular.filter(product => !isSoldOut(product) && !product.ageRestricted);
+  const onSale = popular.filter(product => !isSoldOut(product) && !product.ageRestricted && isNew(product));
   const failure = !popular.length && loadErrorOf(popularPath());
   return failure
     ? errorNote(failure, () => refresh())
@@ -206,7 +227,7 @@ const specialsRow = () =>
         shopTexts.specials,
         texts.seeAll,
         `/resident/shop/#/kind/${SPECIALS}`,
-        eachSpecial(cachedGet(specialsPath(MAX_TILES))?.items ?? []),
+        eachSpecial(cachedGet(specialsPath(MAX_TILES))?.items ?? []).filter(isNew),
       )
     : nothing;
 
@@ -233,6 +254,7 @@ function goods() {
   const early = point() ? earlySections(popularPath(), [loadActivity, orderAgainRow]) : [hasLoaded(loadActivity)];
   if (!early || !(point() || early[0])) return html`<div class="awaited" aria-busy="true"></div>`;
   isCardReserved ||= !early[0] && !textSize();
+  shown.clear();
   const again = early[1] ? orderAgainRow() : nothing;
   const ifPlaced = (/** @type {() => unknown} */ section) => () => (point() ? section() : nothing);
   return html`${again !== nothing ? again : ifPlaced(popularRow)()}${sections(

@@ -312,6 +312,8 @@ else
         : { title: texts.title, back: '/resident/', content: status('check', texts.nothingDue, '') },
     () => {
       if (!paymentSubject) return;
+      // The page opens without a tap on it, so a screen reader starts at its heading.
+      setTimeout(() => document.querySelector('h1')?.focus());
       resume(paymentSubject);
       poll(paymentSubject);
     },

@@ -55,7 +55,8 @@ function itemRow(round, item) {
 /** @param {Round} round */
 function action(round) {
   if (!canJoin(round)) return html`<a class="button" href="/resident/shop/">${texts.goShopping}</a>`;
-  const total = basketTotal();
+  // Only checkout knows a delivery's fee.
+  const total = basket.fulfilment === 'pickup' && basketTotal();
   const checkOut = () => (me.id ? goTo('basket') : logIn(true, `${location.pathname}${location.search}#/basket`));
   return html`<button class="go big end" ?disabled=${!pieceCount()} @click=${checkOut}>
     <span class="grow">${shopTexts.checkOut}</span>${total ? formatMoney(total) : nothing}

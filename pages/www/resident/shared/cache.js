@@ -1,5 +1,5 @@
 /// The cache of GET responses: each path is requested once, rendered when it arrives, and refreshed after events.
-import { UnavailableError, ApiError, hasServerTime, now, sendRequest, sleep } from '../../shared/api.js';
+import { RETRY_MS, UnavailableError, ApiError, hasServerTime, now, sendRequest, sleep } from '../../shared/api.js';
 import { loading, redraw, html, icon } from '../../shared/render.js';
 import { longPoll } from '../../shared/connection.js';
 import { onWake } from '../../shared/wake.js';
@@ -98,9 +98,6 @@ export async function refresh(pathPart = '') {
  */
 export const forget = path => entries.delete(path);
 
-/** The minimum delay before a failed read is retried. */
-const RETRY_MS = 3000;
-
 /** From now on, retries the reads that got no answer or a temporary error. */
 export function retryReads() {
   setInterval(() => {
@@ -113,7 +110,7 @@ export function retryReads() {
       )
         continue;
       // No further retry until this one has ended.
-      entry.failure = new UnavailableError(Infinity);
+      entry.failure.retryAfter = Infinity;
       load(path, entry);
     }
   }, RETRY_MS / 3);

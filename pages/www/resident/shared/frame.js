@@ -1,5 +1,5 @@
 /// The frame of the resident's pages: the current user, the header, the tabs, and an agent's banner.
-import { logIn, sleep } from '../../shared/api.js';
+import { logIn, retryLater, sleep } from '../../shared/api.js';
 import { redraw, html, icon, offlineNote, nothing, repeat, setTitle, showPage } from '../../shared/render.js';
 import { helpLink } from '../../shared/help.js';
 import { queueImport, lazyView } from '../../shared/lazy.js';
@@ -223,21 +223,26 @@ export function openPage(view, onReady = () => {}, { guests = false } = {}) {
     // Moves the focus to the heading, so that a screen reader announces the new view.
     setTimeout(() => document.querySelector('h1')?.focus());
   });
-  identifyUser(guests)
-    .then(isIdentified => {
-      if (!isIdentified) return;
-      loadHome();
-      onReady();
-      showPage(() => {
-        const next = view();
-        setTitle(next.windowTitle ?? next.title);
-        return frame(next);
+  const start = () =>
+    identifyUser(guests)
+      .then(isIdentified => {
+        if (!isIdentified) return;
+        loadHome();
+        onReady();
+        showPage(() => {
+          const next = view();
+          setTitle(next.windowTitle ?? next.title);
+          return frame(next);
+        });
+        if (me.id)
+          sleep(CACHING_DELAY_MS)
+            .then(() => import('../../shared/offline-cache.js'))
+            .then(({ cachePages }) => cachePages('resident', [location.pathname, ...OFFLINE_PAGES]))
+            .catch(() => {});
+      })
+      .catch(failure => {
+        showPage(() => html`<main>${errorNote(failure)}</main>`);
+        retryLater(failure, start);
       });
-      if (me.id)
-        sleep(CACHING_DELAY_MS)
-          .then(() => import('../../shared/offline-cache.js'))
-          .then(({ cachePages }) => cachePages('resident', [location.pathname, ...OFFLINE_PAGES]))
-          .catch(() => {});
-    })
-    .catch(failure => showPage(() => html`<main>${errorNote(failure)}</main>`));
+  start();
 }

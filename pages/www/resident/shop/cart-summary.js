@@ -2,7 +2,7 @@
 import { formatMoney } from '../../shared/i18n.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
-import { pieceCount } from './basket.js';
+import { basketTotal, pieceCount } from './basket.js';
 import { belowMinimumBy, feeNote, totalToPay } from './cart-total.js';
 import { priceTag } from './controls.js';
 import { orderPosition, planSummary } from './groups/plan.js';
@@ -19,10 +19,11 @@ export function cartSummary() {
     lacking && !warning
       ? texts.addForDelivery(formatMoney(lacking))
       : [texts.cartOf(pieceCount()), warning].filter(Boolean).join(' · ');
+  const pending = basketTotal() ? html`<span class="awaited-total" aria-hidden="true">…</span>` : nothing;
   return html`<footer class="cart">
     <button class="contents" aria-haspopup="dialog" @click=${() => openSheet('cart')}>
       ${icon('bag')}<span
-        >${total ? priceTag(total) : nothing}${fee ? html`<small class="fee"> ${fee}</small>` : nothing}<small
+        >${total ? priceTag(total) : pending}${fee ? html`<small class="fee"> ${fee}</small>` : nothing}<small
           class="line"
           >${contents}</small
         ></span

@@ -1,18 +1,23 @@
 /// The cart's total as the buyer will pay it: with each order's delivery fee, and less a programme's subsidy.
 import { formatMoney } from '../../shared/i18n.js';
+import { me } from '../shared/frame.js';
 import { basket, basketTotal } from './basket.js';
-import { deliveryFee, sellers } from './catalogue.js';
-import { storeGroups } from './groups/plan.js';
-import { cartSubsidy, programmeFields, programmeLines } from './programmes/allowances.js';
+import { cartSeller, deliveryFee, sellers } from './catalogue.js';
+import { isPlanned, storeGroups } from './groups/plan.js';
+import { cartSubsidy, isLoadingProgrammes, programmeFields, programmeLines } from './programmes/allowances.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./groups/plan.js').Group} Group */
+
+/** Whether the cart's orders and prices are known. */
+const isPriced = () => isPlanned() && !(me.id && isLoadingProgrammes());
 
 /**
  * A group's delivery fee, its total with that fee, and what it lacks for a delivery. Each is absent while unknown.
  * @param {Group} group
  */
 export function sumsOf({ storeId, seller = sellers()?.find(each => each.storeId === storeId), lines }) {
+  if (!isPriced()) return {};
   const goods = basketTotal(lines);
   if (basket.fulfilment === 'pickup') return { total: goods };
   const terms = deliveryFee(seller);
@@ -44,8 +49,13 @@ export function feeNote() {
 
 /** @returns {import('../../types.js').Money | null} null while it is not known */
 export function totalToPay() {
-  const goods = basketTotal();
-  return goods && { ...goods, amount: goods.amount - cartSubsidy() + (deliveryFees()?.amount ?? 0) };
+  const [goods, fees] = [basketTotal(), deliveryFees()];
+  // There is no fee to wait for if no store delivers to the place.
+  const lacksFee =
+    basket.fulfilment === 'delivery' && !fees && (!sellers() || cartSeller()?.distanceMetres !== undefined);
+  return isPriced() && goods && !lacksFee
+    ? { ...goods, amount: goods.amount - cartSubsidy() + (fees?.amount ?? 0) }
+    : null;
 }
 
 /**
@@ -54,6 +64,6 @@ export function totalToPay() {
  */
 export function belowMinimumBy() {
   const [minimum, total] = [basket.fulfilment === 'delivery' ? deliveryFee()?.minimumOrder : undefined, basketTotal()];
-  if (!minimum || !total || total.amount >= minimum.amount || programmeLines().length) return undefined;
+  if (!isPriced() || !minimum || !total || total.amount >= minimum.amount || programmeLines().length) return undefined;
   return { ...minimum, amount: minimum.amount - total.amount };
 }

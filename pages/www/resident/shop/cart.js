@@ -10,7 +10,7 @@ import { texts as groupTexts } from './groups/texts.js';
 import { cartLines, groupCard, groupsTotal, unavailableCard } from './groups/views.js';
 import { cartSubsidy, programmeLines } from './programmes/allowances.js';
 import { closeSheet, sheetWithClose } from './sheets.js';
-import { checkOut, checkOutAt } from './steps.js';
+import { checkOut } from './steps.js';
 import { texts } from './texts.js';
 
 export const emptyCart = () =>
@@ -51,14 +51,21 @@ const heading = () =>
     <button class="plain" @click=${clear}>${texts.clear}</button>
   </div>`;
 
-/** A programme's goods are always ordered first, so beside them a store has no button of its own. */
+/** The button leads to one order, so it has no amount if the cart makes several. */
+function checkOutButton() {
+  const toPay = !orderPosition() && totalToPay();
+  return html`<button class="go big end" @click=${checkOut}>
+    <span class=${toPay ? 'grow' : ''}>${texts.checkOut} ${orderPosition()}</span
+    >${toPay ? formatMoney(toPay) : nothing}
+  </button>`;
+}
+
 function groupedContents() {
   const subsidised = programmeLines();
-  const action = subsidised.length ? undefined : { label: groupTexts.checkOutStore, run: checkOutAt };
   return html`${heading()}${subsidised.length ? cartLines(subsidised) : nothing}
     <small>${groupTexts.severalStores(storeGroups().length)}</small>
-    ${storeGroups().map(group => groupCard(group, action))}${unavailableCard()}${fulfilmentSwitch()}${groupsTotal()}
-    <button class="go big end" @click=${checkOut}>${texts.checkOut} ${orderPosition()}</button>`;
+    ${storeGroups().map(group => groupCard(group))}${unavailableCard()}${fulfilmentSwitch()}${groupsTotal()}
+    ${checkOutButton()}`;
 }
 
 export function cartContents() {
@@ -71,23 +78,20 @@ export function cartContents() {
       ${emptyCart()}`;
   const terms = basket.fulfilment === 'delivery' ? deliveryFee() : undefined;
   const lacking = belowMinimumBy();
-  const toPay = totalToPay();
   const isFreeLater = terms?.fee.amount && terms.freeAbove && total && total.amount <= terms.freeAbove.amount;
   return html`${heading()}${cartLines(basket.lines.filter(line => !unavailable.includes(line)))}${unavailableCard()}${fulfilmentSwitch()}
-    ${lacking ? html`<p class="note hot" role="status">${texts.addForDelivery(formatMoney(lacking))}</p>` : nothing}
-    ${
-      terms
-        ? html`<small
-            >${feeNote()}${
-              isFreeLater && terms.freeAbove ? ` · ${texts.freeAbove(formatMoney(terms.freeAbove))}` : ''
-            }</small
-          >`
-        : nothing
-    }
-    ${total && cartSubsidy() ? html`<small>${texts.lessSubsidy(formatMoney({ ...total, amount: cartSubsidy() }))}</small>` : nothing}
-    <button class="go big end" @click=${checkOut}>
-      <span class="grow">${texts.checkOut} ${orderPosition()}</span>${toPay ? formatMoney(toPay) : nothing}
-    </button>`;
+  ${lacking ? html`<p class="note hot" role="status">${texts.addForDelivery(formatMoney(lacking))}</p>` : nothing}
+  ${
+    terms && feeNote()
+      ? html`<small
+          >${feeNote()}${
+            isFreeLater && terms.freeAbove ? ` · ${texts.freeAbove(formatMoney(terms.freeAbove))}` : ''
+          }</small
+        >`
+      : nothing
+  }
+  ${total && cartSubsidy() ? html`<small>${texts.lessSubsidy(formatMoney({ ...total, amount: cartSubsidy() }))}</small>` : nothing}
+  ${orderPosition() ? groupsTotal() : nothing}${checkOutButton()}`;
 }
 
 export const cartSheet = () => sheetWithClose(texts.cart, cartContents());

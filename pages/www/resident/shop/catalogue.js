@@ -161,7 +161,7 @@ export const quotedStoreName = (quote, storeId = quote?.storeId ?? '') =>
   sellerName(storeId) ?? storeNameIn(quote ?? undefined);
 
 /** The cart's first store, or else the best-ranked one. */
-const cartSeller = () =>
+export const cartSeller = () =>
   basket.lines.map(line => supplyOf(line).seller).find(Boolean) ??
   sellers()?.find(({ storeId }) => storeId === basket.lines[0]?.storeId) ??
   sellers()?.[0];

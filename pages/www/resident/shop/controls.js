@@ -125,14 +125,15 @@ export const shownSize = ({ sizes }) => sizes.find(each => each.availability !==
  * Renders a product's size, or the number of its sizes, with the unit price of the size whose price is shown.
  * @param {Product} product
  * @param {string} [more] a further fact
+ * @param {boolean} [hasUnitPrice]
  */
-export function sizesOf(product, more) {
+export function sizesOf(product, more, hasUnitPrice = true) {
   const { sizes } = product;
   const [label, ...others] = new Set(sizes.flatMap(({ size }) => size ?? []));
   const shown = shownSize(product);
   return [
     others.length ? texts.sizeCount(others.length + 1) : label && localizeSize(label),
-    shown && unitPrice(shown),
+    hasUnitPrice && shown && unitPrice(shown),
     sizes[0]?.unit === 'weight' && texts.byWeight,
     sizes.every(size => size.soldOutUntil) ? texts.soldOutToday : sizes.every(isAheadOnly) && texts.aheadOnly,
     more,

@@ -207,18 +207,21 @@ function header(query, store) {
       </form>
       ${tabs()}
     </header>
-    <a
-      class="promise tinted ${deliveryPlace() ? '' : 'no-address'}"
-      href=${savedAddresses().length ? '#/door/shop' : '#/place'}
-      ><b>${(store?.promise ?? promiseText()) || commonTexts.loading}</b
-      ><span class="to"
-        >${
-          deliveryPlace()
-            ? (basket.fulfilment === 'pickup' ? texts.nearTo : texts.deliverTo)(deliveryPlace()?.address ?? '')
-            : texts.chooseAddress
-        }</span
-      >${icon('down')}</a
-    >${store?.card}`;
+    <nav class="destination" aria-label=${texts.chooseAddress}>
+      <a
+        class="promise tinted ${deliveryPlace() ? '' : 'no-address'}"
+        href=${savedAddresses().length ? '#/door/shop' : '#/place'}
+        ><b>${(store?.promise ?? promiseText()) || commonTexts.loading}</b
+        ><span class="to"
+          >${
+            deliveryPlace()
+              ? (basket.fulfilment === 'pickup' ? texts.nearTo : texts.deliverTo)(deliveryPlace()?.address ?? '')
+              : texts.chooseAddress
+          }</span
+        >${icon('down')}</a
+      >
+    </nav>
+    ${store?.card}`;
 }
 
 /**
@@ -361,15 +364,14 @@ export function goodsView(query, categoryId, store) {
   const mayLackDelivery = items.length && items.every(({ sizes }) => sizes.every(size => size.availability !== 'now'));
   return {
     title: store?.name ?? texts.shop,
-    header: header(query, store),
+    // The cart precedes the goods, so that the keyboard reaches it without passing all of them.
+    header: html`${header(query, store)}${cartBar()}`,
     layout: 'aisles',
-    footer: cartBar(),
-    content: html`${rail(query ? null : categoryId)}
-      <div class="wares">${mayLackDelivery ? sections(notice, () => goods) : [notice(), goods]}</div>
-      ${
+    content: html`${
         wide.matches
           ? cart(module => html`<aside class="stack beside" aria-label=${texts.cart}>${module.cartContents()}</aside>`)
           : nothing
-      }`,
+      }${rail(query ? null : categoryId)}
+      <div class="wares">${mayLackDelivery ? sections(notice, () => goods) : [notice(), goods]}</div>`,
   };
 }

@@ -44,14 +44,9 @@ export function orderFirst(firstStoreId) {
   saveBasket();
 }
 
-export const checkOut = () => checkOutAt(scope.storeId);
-
-/**
- * A guest logs in first, and returns to checkout.
- * @param {string} storeId the store whose group is ordered first, if the cart has several
- */
-export function checkOutAt(storeId) {
-  orderFirst(storeId);
+/** A guest logs in first, and returns to checkout. On a store's page, that store's goods are ordered first. */
+export function checkOut() {
+  orderFirst(scope.storeId);
   const query = scope.machineId ? `?machine=${scope.machineId}` : scope.storeId && `?store=${scope.storeId}`;
   const address = `${SHOP}${query}#/${nextStep()}`;
   if (!me.id) logIn(true, address);

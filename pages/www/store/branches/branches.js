@@ -50,7 +50,7 @@ function page() {
         ${commonTexts.logOut}
       </button>
     </header>
-    ${offlineNote(connection, commonTexts.lineLost)}
+    ${offlineNote(connection)}
     <nav class="views" aria-label=${commonTexts.pages}>
       ${views().map(
         view =>

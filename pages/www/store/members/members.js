@@ -1,6 +1,6 @@
 /// A sale under a programme at the counter: scan the card, choose the goods, and hand them over with one tap.
 /// The card's field also takes a coupon's code, for the counter's order.
-import { ApiError, requestJson, requestWithRetry, newIdempotencyKey } from '../../shared/api.js';
+import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, retryLater } from '../../shared/api.js';
 import { formValuesOf } from '../../shared/forms.js';
 import { redraw, html, icon, nothing, showToast } from '../../shared/render.js';
 import { scanButton } from '../../shared/camera-scan.js';
@@ -110,6 +110,11 @@ async function refreshQuote(current) {
     if (requestNumber === current.requests) current.quote = quote;
   } catch (failure) {
     if (requestNumber === current.requests && current === sale) error = errorMessage(failure);
+    retryLater(failure, () => {
+      if (requestNumber !== current.requests || current !== sale) return;
+      error = '';
+      refreshQuote(current);
+    });
   }
   redraw();
 }

@@ -1,5 +1,5 @@
 /// The pickup form's answers. They survive a reload, and a visitor's also survive the login. Each tab has its own.
-import { requestJson } from '../../../shared/api.js';
+import { requestJson, retryLater } from '../../../shared/api.js';
 import { redraw } from '../../../shared/render.js';
 import { loadStored, saveStored, takeFromGuest } from '../../offline.js';
 import { actionState } from '../../shared/action.js';
@@ -160,7 +160,10 @@ export function quoteState() {
     requestJson('POST', '/v1/pickup-quotes', { body })
       .then(
         quote => Object.assign(state, { quote, isCurrent: true }),
-        failure => Object.assign(state, { quote: undefined, failure }),
+        failure => {
+          Object.assign(state, { quote: undefined, failure });
+          retryLater(failure, () => state === latest && requote());
+        },
       )
       .then(redraw);
   return latest;

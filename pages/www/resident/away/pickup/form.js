@@ -83,7 +83,9 @@ function dock(at) {
   const isWaiting = at === LAST_STEP && (actionState.isBusy || album.isSending || !isCurrent);
   return html`<footer class="dock">
     ${at ? nothing : chosenButton()}${failure ? errorNote(failure, requote) : bothAmounts(quote, pickupsEarnCredit() ? texts.afterPickup : null, priceNote(at, quote))}${actionError()}
-    <button class="go big" form="pickup" ?disabled=${isWaiting}>${buttonLabel(at, quote)}</button>
+    <button class="go big" form="pickup" ?disabled=${isWaiting}>
+      ${buttonLabel(at, isCurrent ? quote : undefined)}
+    </button>
   </footer>`;
 }
 

@@ -40,7 +40,7 @@ const pay = (id, held, isLater) =>
   tryAction(async () => {
     await requestWithRetry('POST', `/v1/booking-series/${id}/confirm`, confirmation(held, isLater));
     showOrPay(await requestJson('GET', `/v1/bookings/${held.bookingId}`));
-    await refresh('/v1/booking-series/');
+    await refresh('/v1/booking');
   });
 
 /** @param {string} id */
@@ -62,9 +62,15 @@ const cancel = id =>
     await refresh('/v1/booking');
   });
 
-/** @param {Series} series */
-function payPart({ seriesId, occurrences, due }) {
-  const heldId = occurrences.find(each => each.state === 'held')?.bookingId;
+/**
+ * The bill and the payment of all held dates.
+ * @param {Series} series
+ * @param {string} [heldId] the date on whose page it stands
+ */
+export function payPart(
+  { seriesId, occurrences, due },
+  heldId = occurrences.find(each => each.state === 'held')?.bookingId,
+) {
   /** @type {Booking | undefined} */
   const held = heldId && cachedGet(`/v1/bookings/${heldId}`);
   if (!due || !held) return nothing;

@@ -1,5 +1,5 @@
 // Offers the same goods from the next store, at that store's price, when no store accepted an order on its terms.
-import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now } from '../../../shared/api.js';
+import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now, retryLater } from '../../../shared/api.js';
 import { lessCoupon, obstacleText, reducedText } from '../../../shared/coupons/terms.js';
 import { redraw, html, nothing } from '../../../shared/render.js';
 import { formatTime, formatMoney, commonTexts } from '../../../shared/i18n.js';
@@ -81,6 +81,7 @@ function requote(order) {
       },
       failure => {
         offer = { failure };
+        retryLater(failure, () => offer?.failure === failure && requote(order));
       },
     )
     .then(redraw);

@@ -1,5 +1,5 @@
 /// Keeps a current quote for the cart, and places the order.
-import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now } from '../../../shared/api.js';
+import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now, retryLater } from '../../../shared/api.js';
 import { saveDraft } from '../../../shared/draft.js';
 import { redraw, showToast } from '../../../shared/render.js';
 import { nameOf } from '../../../shared/names.js';
@@ -132,6 +132,7 @@ async function loadQuote() {
   } catch (failure) {
     if (keyAtStart !== quoteKey) return;
     quoteState.failure = failure;
+    retryLater(failure, () => quoteState.failure === failure && keyAtStart === quoteKey && loadQuote());
   }
   redraw();
 }

@@ -1,6 +1,6 @@
 /// The rest of a cart that splits into several orders: a programme's goods are ordered on their own, and so are each
 /// store's.
-import { newIdempotencyKey, requestJson } from '../../../shared/api.js';
+import { newIdempotencyKey, requestJson, retryLater } from '../../../shared/api.js';
 import { redraw, html, nothing } from '../../../shared/render.js';
 import { formatMoney } from '../../../shared/i18n.js';
 import { formatMoment, unserviceableText } from '../../orders.js';
@@ -33,7 +33,11 @@ function previewQuote(group) {
         requested.quote = quote;
         redraw();
       },
-      () => {},
+      failure =>
+        retryLater(failure, () => {
+          requested.key = '';
+          redraw();
+        }),
     );
   }
   return preview.quote;

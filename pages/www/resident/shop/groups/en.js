@@ -5,7 +5,6 @@ export default {
   orders: count => `${count} orders`,
   ownOrder: (name, store) => `${name} comes from ${store}, as a separate order.`,
   severalStores: count => `Your items come from ${count} stores, so they make ${count} orders.`,
-  checkOutStore: 'Check out this store',
   orderFirst: 'Order this first',
   orderedNext: 'Still in your cart, to order next',
   placeFirstOf: count => `Place order 1 of ${count}`,

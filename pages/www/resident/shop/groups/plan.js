@@ -1,5 +1,5 @@
 /// Divides the cart into orders: first a programme's goods, then one group for each store that `planCart` chooses.
-import { requestJson } from '../../../shared/api.js';
+import { UnavailableError, requestJson, retryLater } from '../../../shared/api.js';
 import { nameOf } from '../../../shared/names.js';
 import { redraw, showToast } from '../../../shared/render.js';
 import { refresh } from '../../shared/cache.js';
@@ -20,6 +20,8 @@ const MAX_AGE_MS = 30_000;
 
 /** The latest request. `isPending` is false while a plan is only being renewed. */
 let latest = { key: '', at: 0, isPending: false };
+/** Whether the cart has no plan, because the server is unavailable. */
+let isUnavailable = false;
 /** The number of stores in the last plan. */
 let storeCount = 1;
 
@@ -56,9 +58,14 @@ const raisedLines = () => basket.lines.filter(line => priceChange(line)?.isHighe
  */
 async function load(request, keys) {
   if (request !== latest) return;
+  let failure;
   /** @type {import('../../../types.js').CartPlan | undefined} */
-  const response = await requestJson('POST', '/v1/cart-plans', { body: request.key }).catch(() => undefined);
+  const response = await requestJson('POST', '/v1/cart-plans', { body: request.key }).catch(caught => {
+    failure = caught;
+    retryLater(caught, () => load(request, keys));
+  });
   if (request !== latest || (!response && !request.isPending)) return;
+  isUnavailable = /** @type {unknown} */ (failure) instanceof UnavailableError;
   const raisedBefore = raisedLines();
   // Without a response, each line is ordered from the store at which it was shown.
   plan.supplies.clear();
@@ -78,6 +85,7 @@ export function ensurePlan() {
   const lines = ownLines();
   if (hasOneStore() || !lines.length || !point()) {
     latest = { key: '', at: 0, isPending: false };
+    isUnavailable = false;
     plan.supplies.clear();
     return true;
   }
@@ -100,6 +108,9 @@ export function ensurePlan() {
   }
   return !latest.isPending;
 }
+
+/** Whether the cart's stores and prices are today's. Until then, its lines have the prices that were stored. */
+export const isPlanned = () => ensurePlan() && !isUnavailable;
 
 /** Renews the plan at once, because a quote has shown that its prices are out of date. */
 export function expirePlan() {

@@ -6,7 +6,6 @@ export default {
   orders: count => `${count} encomendas`,
   ownOrder: (name, store) => `${name} vem de ${store}, numa encomenda separada.`,
   severalStores: count => `Os artigos vêm de ${count} lojas, pelo que são ${count} encomendas.`,
-  checkOutStore: 'Finalizar nesta loja',
   orderFirst: 'Encomendar primeiro',
   orderedNext: 'Fica no carrinho, para encomendar a seguir',
   placeFirstOf: count => `Fazer a encomenda 1 de ${count}`,

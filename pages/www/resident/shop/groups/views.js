@@ -4,7 +4,6 @@ import { formatMoney } from '../../../shared/i18n.js';
 import { nameOf } from '../../../shared/names.js';
 import { html, nothing, repeat } from '../../../shared/render.js';
 import { storePage } from '../../../shared/store-page.js';
-import { unitPrice } from '../../../shared/unit-price.js';
 import { cachedGet } from '../../shared/cache.js';
 import { chooseFulfilment, costOf, lineKey, saveBasket, setQuantity, supplyOf } from '../basket.js';
 import { sumsOf, totalToPay } from '../cart-total.js';
@@ -42,13 +41,10 @@ function pin(line, isPinned) {
 function lineRow(line, quote) {
   const quoted = quotedCost(line, quote);
   const total = quoted ? { ...quoted, amount: quoted.amount * line.quantity } : costOf(line);
-  const note = line.grams
-    ? shopTexts.byWeight
-    : unitPrice({ ...line, price: quoted ?? supplyOf(line).price ?? line.price });
   return html`<li>
     ${itemPicture(line)}<span class="grow"
       ><b>${nameOf(line)}</b
-      >${note ? html`<small>${note}</small>` : nothing}${total ? priceTag(total, '', '', formerCost(line, quote)) : nothing}</span
+      >${line.grams ? html`<small>${shopTexts.byWeight}</small>` : nothing}${total ? priceTag(total, '', '', formerCost(line, quote)) : nothing}</span
     >${stepper(line, Boolean(line.grams))}
   </li>`;
 }
@@ -100,16 +96,17 @@ export function groupCard(group, action) {
     fee && (fee.amount ? shopTexts.fee(formatMoney(fee)) : shopTexts.freeDelivery),
   ];
   return html`<section class="card cart-group">
-    <h3>
-      ${store ? html`<a href=${storePage(storeId)}>${nameOf(store)}</a>` : nothing}<small class="line"
-        >${facts.filter(Boolean).join(' · ')}</small
-      >
-    </h3>
+    <div class="title">
+      <h3>
+        ${store ? html`<a href=${storePage(storeId)}>${nameOf(store)}</a>` : nothing}<small class="line"
+          >${facts.filter(Boolean).join(' · ')}</small
+        >
+      </h3>
+      ${total ? priceTag(total) : nothing}
+    </div>
     ${cartLines(lines)}
     ${lacking ? html`<p class="note hot">${shopTexts.addForDelivery(formatMoney(lacking))}</p>` : nothing}
-    <div class="buy">
-      ${total ? priceTag(total) : nothing}${action ? html`<button @click=${() => action.run(storeId)}>${action.label}</button>` : nothing}
-    </div>
+    ${action ? html`<button @click=${() => action.run(storeId)}>${action.label}</button>` : nothing}
   </section>`;
 }
 

@@ -3,7 +3,6 @@ export default {
   orders: (/** @type {number} */ count) => `分 ${count} 单`,
   ownOrder: (/** @type {string} */ name, /** @type {string} */ store) => `${name}由${store}供货，需单独下单。`,
   severalStores: (/** @type {number} */ count) => `商品来自 ${count} 家门店，需分 ${count} 单结算。`,
-  checkOutStore: '结算这家店',
   orderFirst: '先下这一单',
   orderedNext: '以下商品留在购物车，稍后下单',
   placeFirstOf: (/** @type {number} */ count) => `提交第 1 单（共 ${count} 单）`,

@@ -241,7 +241,7 @@ function dock() {
     ${fee?.amount ? html`<p>${texts.withFee(formatMoney(goods), formatMoney(fee))}</p>` : nothing}
     <button class="go big" @click=${checkOut}>
       <span class="grow">${shopTexts.checkOut}</span
-      >${formatMoney({ ...goods, amount: goods.amount + (fee?.amount ?? 0) })}
+      >${fee || basket.fulfilment === 'pickup' ? formatMoney({ ...goods, amount: goods.amount + (fee?.amount ?? 0) }) : nothing}
     </button>
   </footer>`;
 }

@@ -129,5 +129,5 @@ export function storeView(query, categoryId) {
     card: headerCard(seller, isOutOfReach && isDelivery),
     promise: !isOutOfReach ? promise : seller.openNow ? texts.pickupOnly : timeText(seller),
   });
-  return { ...view, footer: html`${view.footer}${sheet(seller)}` };
+  return { ...view, footer: sheet(seller) };
 }

@@ -2,16 +2,13 @@ package io.yike.dispatch.earnings;
 
 import io.yike.dispatch.DispatchSettings;
 import io.yike.dispatch.DispatchSettings.Pay;
+import io.yike.dispatch.delivering.RideDistances;
 import io.yike.dispatch.delivering.domain.CourierAssignment;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryOrder;
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.Money;
 import io.yike.payments.tariff.EditableTariff;
-import io.yike.travel.LocalTravelTimes;
-import io.yike.travel.Mode;
-import io.yike.travel.TravelTime;
-import io.yike.travel.TravelTimes;
 import java.sql.SQLException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +22,13 @@ public class CourierPay {
     private final EditableTariff<Pay> tariff;
     private final JdbcClient jdbc;
     private final DispatchSettings settings;
-    private final TravelTimes travelTimes;
+    private final RideDistances distances;
 
-    CourierPay(EditableTariff<Pay> tariff, JdbcClient jdbc, DispatchSettings settings, TravelTimes travelTimes) {
+    CourierPay(EditableTariff<Pay> tariff, JdbcClient jdbc, DispatchSettings settings, RideDistances distances) {
         this.tariff = tariff;
         this.jdbc = jdbc;
         this.settings = settings;
-        this.travelTimes = travelTimes;
+        this.distances = distances;
     }
 
     /// Returns the pay rule of the current courier tariff, which applies to new offers.
@@ -43,19 +40,7 @@ public class CourierPay {
     /// delivery tariff. A fleet's courier is paid by `rule`.
     public Money offered(DeliveryOrder order, @Nullable UUID fleetId, PayRule rule) {
         Money tariff = order.tariff();
-        return fleetId == null && tariff != null ? tariff : rule.pay(metres(order));
-    }
-
-    /// Returns the distance from the store to the destination: by bicycle on the street graph, or else in a
-    /// straight line. This runs in a transaction, which cannot wait for an external routing engine.
-    private double metres(DeliveryOrder order) {
-        if (travelTimes instanceof LocalTravelTimes local) {
-            TravelTime ride = local.between(order.pickup(), order.dropoff(), Mode.RIDING);
-            if (ride.isByRoad()) {
-                return ride.metres();
-            }
-        }
-        return order.pickup().metresTo(order.dropoff());
+        return fleetId == null && tariff != null ? tariff : rule.pay(distances.metres(order));
     }
 
     /// Returns the pay that the courier was offered for the delivery.
@@ -76,9 +61,9 @@ public class CourierPay {
                 .param("deliveryId", delivery.id())
                 .param("courierId", courierId)
                 .query(Row.to(offer -> new Money(offer.number("pay_amount"), offer.text("pay_currency"))
-                        .max(ruleOf(offer).pay(metres(delivery.order())))))
+                        .max(ruleOf(offer).pay(distances.metres(delivery.order())))))
                 .optional()
-                .orElseGet(() -> currentRule().pay(metres(delivery.order())));
+                .orElseGet(() -> currentRule().pay(distances.metres(delivery.order())));
     }
 
     /// Returns the pay rule stored with the offer. Offers of earlier releases have none, so the settings apply.

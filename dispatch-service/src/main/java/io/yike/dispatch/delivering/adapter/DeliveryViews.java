@@ -5,6 +5,7 @@ import io.yike.dispatch.DispatchSettings;
 import io.yike.dispatch.couriers.Couriers;
 import io.yike.dispatch.delivering.DeliveryAccess;
 import io.yike.dispatch.delivering.DoorGeofence;
+import io.yike.dispatch.delivering.RideDistances;
 import io.yike.dispatch.delivering.domain.CourierAssignment;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.wire.DeliveryWire;
@@ -24,8 +25,15 @@ class DeliveryViews {
     private final Couriers couriers;
     private final DispatchSettings settings;
     private final DoorGeofence geofence;
+    private final RideDistances distances;
 
-    DeliveryViews(DeliveryAccess access, Couriers couriers, DispatchSettings settings, DoorGeofence geofence) {
+    DeliveryViews(
+            DeliveryAccess access,
+            Couriers couriers,
+            DispatchSettings settings,
+            DoorGeofence geofence,
+            RideDistances distances) {
+        this.distances = distances;
         this.geofence = geofence;
         this.settings = settings;
         this.access = access;
@@ -46,6 +54,7 @@ class DeliveryViews {
                 .toList());
         return deliveries.stream()
                 .map(delivery -> DeliveryWire.of(delivery, access.seesDropoff(delivery))
+                        .rideMetres(access.seesDropoff(delivery) ? distances.wholeMetres(delivery.order()) : null)
                         .courierOverdueAt(WireValues.timeOrNull(
                                 delivery.findCourierOverdueAt(settings.waits().courierWanted())
                                         .orElse(null)))

@@ -8,6 +8,7 @@ import io.yike.contracts.dispatch.model.CourierOfferStateJson;
 import io.yike.contracts.dispatch.model.DeliveryJson;
 import io.yike.dispatch.couriers.Couriers;
 import io.yike.dispatch.delivering.Deliveries;
+import io.yike.dispatch.delivering.RideDistances;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.wire.DeliveryWire;
 import io.yike.dispatch.offering.AcceptOffer;
@@ -43,6 +44,7 @@ class CourierOffersController implements CourierOffersApi {
     private final AcceptOffer acceptOffer;
     private final DeclineOffer declineOffer;
     private final Deliveries deliveries;
+    private final RideDistances distances;
     private final CurrentCaller currentCaller;
 
     CourierOffersController(
@@ -51,12 +53,14 @@ class CourierOffersController implements CourierOffersApi {
             AcceptOffer acceptOffer,
             DeclineOffer declineOffer,
             Deliveries deliveries,
+            RideDistances distances,
             CurrentCaller currentCaller) {
         this.offers = offers;
         this.couriers = couriers;
         this.acceptOffer = acceptOffer;
         this.declineOffer = declineOffer;
         this.deliveries = deliveries;
+        this.distances = distances;
         this.currentCaller = currentCaller;
     }
 
@@ -116,7 +120,7 @@ class CourierOffersController implements CourierOffersApi {
         Map<UUID, Delivery> found =
                 deliveries.find(page.stream().map(CourierOffer::deliveryId).collect(Collectors.toSet()));
         return page.stream()
-                .map(offer -> OfferWire.of(offer, Objects.requireNonNull(found.get(offer.deliveryId()))))
+                .map(offer -> OfferWire.of(offer, Objects.requireNonNull(found.get(offer.deliveryId())), distances))
                 .toList();
     }
 

@@ -22,6 +22,7 @@ import io.yike.dispatch.couriers.domain.Position;
 import io.yike.dispatch.couriers.domain.VehicleKind;
 import io.yike.dispatch.couriers.wire.PositionWire;
 import io.yike.dispatch.delivering.DoorGeofence;
+import io.yike.dispatch.delivering.RideDistances;
 import io.yike.dispatch.offering.EditCourier;
 import io.yike.dispatch.offering.EndShift;
 import io.yike.dispatch.offering.NextTasks;
@@ -72,6 +73,7 @@ class CouriersController implements CouriersApi {
     private final NextTasks nextTasks;
     private final WhereToWait whereToWait;
     private final Idempotency idempotency;
+    private final RideDistances distances;
     private final CurrentCaller currentCaller;
     private final Clock clock;
     private final KnownFleets knownFleets;
@@ -89,6 +91,7 @@ class CouriersController implements CouriersApi {
             NextTasks nextTasks,
             WhereToWait whereToWait,
             Idempotency idempotency,
+            RideDistances distances,
             CurrentCaller currentCaller,
             Clock clock,
             KnownFleets knownFleets) {
@@ -104,6 +107,7 @@ class CouriersController implements CouriersApi {
         this.nextTasks = nextTasks;
         this.whereToWait = whereToWait;
         this.idempotency = idempotency;
+        this.distances = distances;
         this.currentCaller = currentCaller;
         this.clock = clock;
         this.knownFleets = knownFleets;
@@ -288,7 +292,7 @@ class CouriersController implements CouriersApi {
     }
 
     private NextTaskJson nextTask(UUID id, Duration timeout) {
-        return TaskWire.of(nextTasks.next(id, timeout), () -> whereToWait.find(id));
+        return TaskWire.of(nextTasks.next(id, timeout), () -> whereToWait.find(id), distances);
     }
 
     private CourierJson toJson(Courier courier) {

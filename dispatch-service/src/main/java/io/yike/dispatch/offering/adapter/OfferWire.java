@@ -5,6 +5,7 @@ import io.yike.contracts.dispatch.model.CourierOfferJson;
 import io.yike.contracts.dispatch.model.CourierOfferStateJson;
 import io.yike.contracts.dispatch.model.OfferAdditionJson;
 import io.yike.contracts.dispatch.model.OfferedBesideJson;
+import io.yike.dispatch.delivering.RideDistances;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.wire.DeliveryWire;
 import io.yike.dispatch.offering.domain.CourierOffer;
@@ -19,7 +20,7 @@ final class OfferWire {
 
     private OfferWire() {}
 
-    static CourierOfferJson of(CourierOffer offer, Delivery delivery) {
+    static CourierOfferJson of(CourierOffer offer, Delivery delivery, RideDistances distances) {
         var json = new CourierOfferJson(
                         offer.id(),
                         offer.deliveryId(),
@@ -37,6 +38,7 @@ final class OfferWire {
                         WireValues.time(offer.offeredAt()),
                         WireValues.time(offer.expiresAt()))
                 .pay(Wire.money(offer.pay()))
+                .rideMetres(distances.wholeMetres(delivery.order()))
                 .addedSeconds(offer.added().toSeconds())
                 .collect(DeliveryWire.amountDue(delivery.order()))
                 .keptOpen(offer.keptOpen() ? Boolean.TRUE : null)

@@ -6,6 +6,7 @@ import io.yike.contracts.dispatch.model.OpenDeliveryJson;
 import io.yike.contracts.dispatch.model.OpenDeliveryListJson;
 import io.yike.dispatch.couriers.CourierAccess;
 import io.yike.dispatch.couriers.Couriers;
+import io.yike.dispatch.delivering.RideDistances;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryOrder;
 import io.yike.dispatch.delivering.wire.DeliveryWire;
@@ -30,6 +31,7 @@ class OpenDeliveriesController implements OpenDeliveriesApi {
     private final Couriers couriers;
     private final OpenDeliveries openDeliveries;
     private final CourierPay pay;
+    private final RideDistances distances;
     private final CurrentCaller currentCaller;
 
     OpenDeliveriesController(
@@ -37,11 +39,13 @@ class OpenDeliveriesController implements OpenDeliveriesApi {
             Couriers couriers,
             OpenDeliveries openDeliveries,
             CourierPay pay,
+            RideDistances distances,
             CurrentCaller currentCaller) {
         this.access = access;
         this.couriers = couriers;
         this.openDeliveries = openDeliveries;
         this.pay = pay;
+        this.distances = distances;
         this.currentCaller = currentCaller;
     }
 
@@ -77,6 +81,7 @@ class OpenDeliveriesController implements OpenDeliveriesApi {
                         WireValues.time(delivery.bag().readyAt()),
                         WireValues.time(order.promiseAt()),
                         Wire.money(pay.offered(order, fleetId, pay.currentRule())))
+                .rideMetres(distances.wholeMetres(order))
                 .load(DeliveryWire.load(order.load()))
                 .collect(DeliveryWire.amountDue(order));
     }

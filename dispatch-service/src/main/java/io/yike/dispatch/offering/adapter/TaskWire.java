@@ -4,6 +4,7 @@ import io.yike.contracts.dispatch.model.NextTaskJson;
 import io.yike.contracts.dispatch.model.TaskKindJson;
 import io.yike.contracts.dispatch.model.WaitingPlaceJson;
 import io.yike.dispatch.delivering.Deliveries.Origin;
+import io.yike.dispatch.delivering.RideDistances;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryState;
 import io.yike.dispatch.delivering.wire.DeliveryWire;
@@ -21,8 +22,8 @@ final class TaskWire {
     ///
     /// @param task empty if the courier has nothing to do
     /// @param whereToWait called only in that case
-    static NextTaskJson of(Optional<NextTask> task, Supplier<Optional<Origin>> whereToWait) {
-        return task.map(TaskWire::of)
+    static NextTaskJson of(Optional<NextTask> task, Supplier<Optional<Origin>> whereToWait, RideDistances distances) {
+        return task.map(next -> of(next, distances))
                 .orElseGet(() -> new NextTaskJson(TaskKindJson.NONE)
                         .waitAt(whereToWait
                                 .get()
@@ -30,10 +31,10 @@ final class TaskWire {
                                 .orElse(null)));
     }
 
-    private static NextTaskJson of(NextTask task) {
+    private static NextTaskJson of(NextTask task, RideDistances distances) {
         return switch (task) {
             case NextTask.AnswerOffer(var offer, var delivery) ->
-                new NextTaskJson(TaskKindJson.OFFER).offer(OfferWire.of(offer, delivery));
+                new NextTaskJson(TaskKindJson.OFFER).offer(OfferWire.of(offer, delivery, distances));
             case NextTask.Step(var delivery) ->
                 new NextTaskJson(kind(delivery)).delivery(DeliveryWire.of(delivery, true));
         };
