@@ -52,6 +52,7 @@ test('the connection is lost while a retried read gets 503', async context => {
 
   assert.equal(await isUpAfter(0, 503), true);
   for (let poll = 0; poll < 12; poll++) assert.equal(await isUpAfter(5000, 503), false);
+  assert.equal(connection.isBusy, true);
   assert.equal(hasRecentAnswer(), false);
   assert.equal(await isUpAfter(0, 200, '/v1/orders'), false);
   assert.equal(hasRecentAnswer(), true);
@@ -65,4 +66,13 @@ test('the connection is lost while a retried read gets 503', async context => {
   assert.equal(await isUpAfter(2000, 503), false);
   pass(9000);
   assert.equal(connection.isUp, true);
+});
+
+test('a busy server is not called a lost connection', async context => {
+  const { load } = openPage(context);
+  const { UnavailableError, requestJson } = await load('shared/api.js');
+  const { commonTexts, errorMessage } = await load('shared/i18n.js');
+
+  assert.equal(await requestJson('POST', '/v1/quotes').catch(errorMessage), commonTexts.busy);
+  assert.equal(errorMessage(new UnavailableError()), commonTexts.problems.unavailable);
 });

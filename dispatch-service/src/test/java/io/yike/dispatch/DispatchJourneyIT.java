@@ -103,6 +103,13 @@ class DispatchJourneyIT extends Journey {
                 town.courier(courierId).get("/v1/courier-offers/" + offerId).json();
         assertThat(offer.at("/addition/deliveries/0/deliveryId").asString("")).isEqualTo(first.toString());
         assertThat(offer.at("/pay/amount").asLong()).isEqualTo(400);
+        assertThat(offer.path("rideMetres").asInt())
+                .isPositive()
+                .isEqualTo(town.operator()
+                        .get("/v1/deliveries/" + second)
+                        .json()
+                        .path("rideMetres")
+                        .asInt());
         // The second delivery adds 111 m on the same street, and one more hand-over.
         assertThat(offer.path("addedSeconds").asLong()).isBetween(30L, 300L);
         town.courier(courierId).post("/v1/courier-offers/" + offerId + "/accept");

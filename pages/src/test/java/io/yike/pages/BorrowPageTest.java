@@ -100,9 +100,12 @@ class BorrowPageTest extends PageTest {
         assertThat(Browsers.obstacles(phone)).isEmpty();
         phone.locator(".dock button").click();
 
-        assertThat(phone.locator(".digits")).hasText("683 272");
+        // The room has no lock that the server knows of.
+        assertThat(phone.locator(".digits")).hasText("7B5M");
+        assertThat(phone.getByText("683 272")).isHidden();
+        phone.getByText("If the door has a keypad").click();
+        assertThat(phone.getByText("683 272")).isVisible();
         assertSpan(api.received("POST /v1/bookings"), 13.5, 16);
-        assertThat(phone.locator("body")).not().containsText("7B5M");
         String calendar = Files.readString(
                 phone.waitForDownload(() -> press(phone, "Add to calendar")).path());
         assertThat(calendar.replace("\r\n ", ""))
@@ -171,6 +174,17 @@ class BorrowPageTest extends PageTest {
         assertThat(desk.locator("dialog")).hasCount(0);
         desk.getByText("Inventory").click();
         assertThat(desk.locator(".tabs")).containsText("Lockers");
+    }
+
+    @Test
+    void aRoomWithALockHasOnlyItsDoorCode() {
+        api.stub("GET /v1/bookings/kitchen-b", booking("kitchen", "confirmed", 13.5, 16, ""));
+        api.stub("GET /v1/bookings/kitchen-b/access-code", access().replace("}", ", 'locks': [{'state': 'set'}]}"));
+
+        Page phone = open("/resident/borrow/#/booking/kitchen-b", 390);
+
+        assertThat(phone.locator(".digits")).hasText("683 272");
+        assertThat(phone.locator("body")).not().containsText("7B5M");
     }
 
     private static String access() {

@@ -37,6 +37,7 @@ class CourierPageTest extends PageTest {
 
         platform.courier.offer();
         assertThat(page.locator(".offer")).containsText("¥8.50");
+        assertThat(page.locator(".offer li").last()).containsText("1.8 公里");
         assertThat(page.locator(".offer")).containsText("2.6 公斤 · 需冷藏");
         assertThat(page.getByRole(AriaRole.TIMER)).containsText("秒");
         press(page, "接单");

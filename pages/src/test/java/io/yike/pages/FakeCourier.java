@@ -202,6 +202,7 @@ final class FakeCourier {
         Map<String, Object> open = delivery();
         open.keySet()
                 .retainAll(List.of("deliveryId", "storeId", "pickup", "dropoff", "readyAt", "promiseAt", "collect"));
+        open.put("rideMetres", 1840);
         open.put("pay", FakeStore.money(850));
         open.put("load", Map.of("weightGrams", 2600, "volumeMillilitres", 2400, "cold", true, "urgent", false));
         return open;
@@ -231,6 +232,7 @@ final class FakeCourier {
         delivery.put("state", state.isEmpty() ? "pending" : state);
         delivery.put("pickup", STORE);
         delivery.put("dropoff", HOME);
+        delivery.put("rideMetres", 1840);
         delivery.put("ready", true);
         delivery.put("readyAt", in(4));
         delivery.put("promiseAt", in(12));

@@ -130,6 +130,31 @@ class PayingPageTest extends PageTest {
     }
 
     @Test
+    void aHeldDateOfASeriesNamesAndPaysTheTotalOfAllDates() {
+        api.stub("GET /v1/resources/hall", "{'resourceId': 'hall', 'kind': 'room', 'name': 'Kitchen', 'units': []}");
+        api.stub(
+                "GET " + BOOKING,
+                booking("{'checkout': true, 'state': 'pending'}")
+                        .replace("'facilityId'", "'seriesId': 's1', 'facilityId'"));
+        String held = "{'bookingId': 'b1', 'start': '%s', 'end': '%s', 'state': 'held'}".formatted(in(3000), in(3120));
+        String series = "{'seriesId': 's1', 'due': %s, 'occurrences': [%2$s, %2$s, %2$s]}";
+        api.stub("GET /v1/booking-series/s1", series.formatted(yuan(10_080), held));
+        api.stub("POST /v1/booking-series/s1/confirm", series.formatted(yuan(10_080), held));
+        api.stub(
+                "GET " + BOOKING + "/checkouts",
+                "{'due': %s, 'until': '%s', 'ways': %s, 'items': []}".formatted(yuan(10_080), in(9), WAYS));
+        Page page = open("/resident/borrow/#/booking/b1", PHONE, "en-GB");
+        assertThat(page.locator(".bill")).containsText("3 × ¥20.00");
+        checkAppearance(page, "held-series");
+
+        press(page, "Pay ¥100.80 and book");
+
+        assertThat(page.locator(".amount")).hasText("¥100.80");
+        assertThat(page.locator("h1")).isFocused();
+        platform.waitFor("POST /v1/booking-series/s1/confirm");
+    }
+
+    @Test
     void paysFeeAndDepositInsideWeChatAndReturnsFromItsReceipt() {
         api.stub("GET /v1/resources/hall", "{'resourceId': 'hall', 'kind': 'room', 'name': '共享厨房', 'units': []}");
         api.stub("GET /v1/me/wechat", "{'available': true, 'openid': 'o-ana'}");

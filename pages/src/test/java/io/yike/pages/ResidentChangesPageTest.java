@@ -219,8 +219,9 @@ class ResidentChangesPageTest extends PageTest {
         publish("booking.cancelled 'reason': 'cancelled_by_keeper'");
 
         assertThat(open("order/").locator(".notice p"))
-                .containsText("Reason: The room or item cannot be used. You pay nothing. ¥65.00 goes back to Alipay."
+                .containsText("Reason: The room or item cannot be used. ¥65.00 goes back to Alipay."
                         + " The keeper pays ¥7.50 back in cash.");
+        assertThat(open("").locator(".notice p")).hasText("Booking cancelled · ¥72.50 refunded");
     }
 
     @Test

@@ -199,7 +199,7 @@ class StatementPageTest extends PageTest {
 
         assertThat(page.locator(".banner .cost")).hasText("¥3.00");
         assertThat(card(page, "待上交现金")).containsText("¥22.47");
-        assertThat(page.locator("summary")).containsText("代收 ¥22.47");
+        assertThat(page.locator("summary")).containsText("1.8 公里 · 代收 ¥22.47");
         assertThat(page.locator("summary .gain")).hasText("+¥3.00");
         assertThat(Browsers.obstacles(page)).isEmpty();
 

@@ -72,7 +72,9 @@ class StoreShopPageTest extends PageTest {
         assertThat(Browsers.obstacles(phone)).isEmpty();
         screenshot(phone, "two-stores-cart");
 
-        phone.getByText("Check out this store").last().click();
+        assertThat(phone.locator("dialog").getByText("Check out")).hasText("Check out 1 of 2");
+        phone.locator("dialog").getByText("Check out").click();
+        press(phone, "Order this first");
         assertThat(phone.locator(".checkout .end button")).containsText("¥17.00");
         screenshot(phone, "two-stores-checkout", true);
         press(phone, "Place order 1 of 2 ¥17.00");
@@ -82,6 +84,46 @@ class StoreShopPageTest extends PageTest {
         press(phone, "Place order ¥7.00");
         phone.waitForURL("**/order/?id=o1");
         assertOrdered("", "noodles");
+    }
+
+    @Test
+    void theCartBarHasNoTotalUntilThePricesAndFeesAreKnown() {
+        platform.stubs.put("POST /v1/cart-plans", _ -> Reply.problem(503, "unavailable"));
+        var fee = platform.stubs.put("GET /v1/delivery-fee", _ -> Reply.problem(503, "unavailable"));
+        Page phone = open("", DOOR, OLD_CART);
+        assertThat(phone.locator(".cart")).containsText("2 orders");
+        assertThat(phone.locator(".cart")).not().containsText("¥");
+
+        plans("", group(DAYBREAK, line(0, 350)), group(GREENS, line(1, 1300)));
+        assertThat(phone.locator(".cart")).containsText("price changed");
+        assertThat(phone.locator(".cart")).not().containsText("¥");
+
+        platform.stubs.put("GET /v1/delivery-fee", fee);
+        assertThat(phone.locator(".cart")).containsText("¥24.50 with ¥8.00 delivery");
+    }
+
+    @Test
+    void theKeyboardReachesCheckOutBeforeTheGoods() {
+        Page phone = open("", DOOR, OLD_CART);
+        assertThat(phone.locator(".ware")).hasCount(2);
+        assertThat(phone.locator(".cart .go")).isVisible();
+
+        phone.locator("nav .promise").press("Tab");
+        phone.keyboard().press("Tab");
+
+        assertThat(phone.locator(".cart .go")).isFocused();
+    }
+
+    @Test
+    void checkoutSaysThatTheServerIsBusyAndRetriesByItself() {
+        var quotes = platform.stubs.put("POST /v1/quotes", _ -> Reply.problem(503, "unavailable"));
+        Page phone = open("#/basket", DOOR, OLD_CART);
+        assertThat(phone.locator(".checkout .end")).containsText("The server is busy");
+        screenshot(phone, "checkout-busy");
+
+        platform.stubs.put("POST /v1/quotes", quotes);
+
+        assertThat(phone.locator(".checkout .end button")).containsText("¥7.00");
     }
 
     @Test
@@ -342,7 +384,7 @@ class StoreShopPageTest extends PageTest {
         Page phone = open("../search/?q=noodles", DOOR);
         assertThat(phone.locator("main .cost")).containsText("¥2.50");
         phone.navigate(platform.uri() + "/resident/");
-        assertThat(phone.locator(".tiles .cost")).containsText(new String[] {"¥2.50", "¥2.50"});
+        assertThat(phone.locator(".tiles .cost")).hasText(new String[] {"¥2.50"});
 
         phone.getByText("Reorder all").click();
 

@@ -1,6 +1,7 @@
 package io.yike.dispatch.delivering;
 
 import io.yike.dispatch.delivering.domain.DeliveryOrder;
+import io.yike.travel.Coordinate;
 import io.yike.travel.LocalTravelTimes;
 import io.yike.travel.Mode;
 import io.yike.travel.TravelTime;
@@ -20,13 +21,17 @@ public class RideDistances {
     /// Returns the distance from the store to the destination: by bicycle on the street graph, or else in a
     /// straight line. This runs in a transaction, which cannot wait for an external routing engine.
     public double metres(DeliveryOrder order) {
+        return between(order.pickup(), order.dropoff());
+    }
+
+    double between(Coordinate store, Coordinate destination) {
         if (travelTimes instanceof LocalTravelTimes local) {
-            TravelTime ride = local.between(order.pickup(), order.dropoff(), Mode.RIDING);
+            TravelTime ride = local.between(store, destination, Mode.RIDING);
             if (ride.isByRoad()) {
                 return ride.metres();
             }
         }
-        return order.pickup().metresTo(order.dropoff());
+        return store.metresTo(destination);
     }
 
     public int wholeMetres(DeliveryOrder order) {

@@ -31,14 +31,15 @@ class BorrowingJourneyIT {
         phone.locator(".hours button:not(.taken)").first().press("Space");
         button(phone, "Confirm booking").press("Enter");
 
-        assertThat(phone.locator(".digits")).hasText(CODE);
+        phone.getByText("If the door has a keypad").press("Enter");
+        assertThat(phone.locator(".thecode .say")).hasText(CODE);
         assertThat(Browsers.obstacles(phone)).isEmpty();
-        var code = phone.locator(".digits").innerText();
+        var code = phone.locator(".thecode .say").innerText();
 
         phone.getByText("Change time").click();
         phone.locator(".hours button:enabled").last().click();
         button(phone, "Confirm new time").click();
-        assertThat(phone.locator(".digits")).not().hasText(code);
+        assertThat(phone.locator(".thecode .say")).not().hasText(code);
 
         button(phone, "Cancel booking").click();
         assertThat(phone.getByRole(AriaRole.DIALOG)).containsText("Cancellation is free");

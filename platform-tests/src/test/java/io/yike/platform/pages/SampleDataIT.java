@@ -102,8 +102,9 @@ class SampleDataIT {
             ShoppingJourneyIT.link(phone, "返回").click();
         }
         phone.getByText("分 3 单").click();
-        phone.getByText("结算这家店").last().click();
+        phone.locator("dialog .end").click();
         ShoppingJourneyIT.chooseAddress(phone);
+        phone.locator(".cart-group:has-text('麦香面包房') > button").click();
         phone.locator("button[name=payment]").click();
         phone.locator("dialog").getByText("货到付款").click();
         ShoppingJourneyIT.button(phone, "提交第 1 单").click();
