@@ -1,4 +1,5 @@
 /// Chinese texts for the receipt.
+import { spaced } from '../../shared/spaced.js';
 
 export default {
   title: '收据',
@@ -14,7 +15,7 @@ export default {
   from: '预约开始',
   until: '预约结束',
   reference: '单号',
-  insteadOf: (/** @type {string} */ name) => `替换${name}`,
+  insteadOf: (/** @type {string} */ name) => spaced`替换${name}`,
   discount: '优惠',
   subsidy: '补贴',
   coupon: '优惠券',

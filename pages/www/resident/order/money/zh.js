@@ -1,4 +1,5 @@
 /// Chinese texts for an order's cancellation, changes and money.
+import { spaced } from '../../../shared/spaced.js';
 
 export default {
   whyCancel: '取消原因',
@@ -61,12 +62,12 @@ export default {
   expected: (/** @type {string} */ time) => `预计 ${time} 前`,
 
   changed: '订单有变化',
-  replaced: (/** @type {string} */ name, /** @type {string} */ other) => `${name}缺货，换成了${other}。`,
-  soldOut: (/** @type {string} */ name) => `${name}缺货，不收费。`,
+  replaced: (/** @type {string} */ name, /** @type {string} */ other) => spaced`${name}缺货，换成了${other}。`,
+  soldOut: (/** @type {string} */ name) => spaced`${name}缺货，不收费。`,
   fewer: (/** @type {string} */ name, /** @type {number} */ count, /** @type {number} */ wanted) =>
-    `${name}只有 ${count} 件，您订了 ${wanted} 件。`,
+    spaced`${name}只有 ${count} 件，您订了 ${wanted} 件。`,
   lighter: (/** @type {string} */ name, /** @type {string} */ packed, /** @type {string} */ wanted) =>
-    `${name}实重 ${packed}，您订了 ${wanted}。`,
+    spaced`${name}实重 ${packed}，您订了 ${wanted}。`,
   payLess: (/** @type {string} */ sum) => `少付 ${sum}。`,
   later: (/** @type {string} */ now, /** @type {string} */ before) => `时间推迟到 ${now}，原定 ${before}。`,
 

@@ -1,4 +1,6 @@
 /// Chinese texts of checkout.
+import { spaced } from '../../../shared/spaced.js';
+
 export default {
   checkout: '确认订单',
   notReceived: '尚未收到您的订单，商品仍在购物车里。',
@@ -15,7 +17,7 @@ export default {
   pickUpIn: (/** @type {string} */ slot) => `${slot} 自提`,
   asSoonAsPossible: '尽快',
   orSchedule: '也可预约 7 天内的时间',
-  soldOutToday: (/** @type {string} */ names) => `${names}今日已售罄，本单只能预约之后的时间`,
+  soldOutToday: (/** @type {string} */ names) => spaced`${names}今日已售罄，本单只能预约之后的时间`,
   closedNow: '门店现在不接即时单，可预约其他时间',
   chooseTime: '选择时间',
   withoutFee: '免配送费',

@@ -96,8 +96,8 @@ export function groupCard(group, action) {
     fee && (fee.amount ? shopTexts.fee(formatMoney(fee)) : shopTexts.freeDelivery),
   ];
   return html`<section class="card cart-group">
-    <div class="title">
-      <h3>
+    <div class="row">
+      <h3 class="grow">
         ${store ? html`<a href=${storePage(storeId)}>${nameOf(store)}</a>` : nothing}<small class="line"
           >${facts.filter(Boolean).join(' · ')}</small
         >

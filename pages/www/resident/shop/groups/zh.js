@@ -1,7 +1,9 @@
 /// Chinese texts.
+import { spaced } from '../../../shared/spaced.js';
+
 export default {
   orders: (/** @type {number} */ count) => `分 ${count} 单`,
-  ownOrder: (/** @type {string} */ name, /** @type {string} */ store) => `${name}由${store}供货，需单独下单。`,
+  ownOrder: (/** @type {string} */ name, /** @type {string} */ store) => spaced`${name}由${store}供货，需单独下单。`,
   severalStores: (/** @type {number} */ count) => `商品来自 ${count} 家门店，需分 ${count} 单结算。`,
   orderFirst: '先下这一单',
   orderedNext: '以下商品留在购物车，稍后下单',
@@ -17,15 +19,15 @@ export default {
   tryOtherStores: '看看别家有没有',
   priceChanged: '价格有变',
   changedByStore: (/** @type {string} */ name, /** @type {string} */ was, /** @type {string} */ now) =>
-    `门店已调价，${name}由 ${was} 变为 ${now}。`,
+    spaced`门店已调价，${name}由 ${was} 变为 ${now}。`,
   specialEnded: (/** @type {string} */ name, /** @type {string} */ was, /** @type {string} */ now) =>
-    `特价已结束，${name}由 ${was} 变为 ${now}。`,
+    spaced`特价已结束，${name}由 ${was} 变为 ${now}。`,
   otherStore: (
     /** @type {string} */ name,
     /** @type {string} */ was,
     /** @type {string} */ now,
     /** @type {string} */ store,
-  ) => `本单由${store}供货，${name}由 ${was} 变为 ${now}。`,
+  ) => spaced`本单由${store}供货，${name}由 ${was} 变为 ${now}。`,
   keepPrice: (/** @type {string} */ price) => `按 ${price} 单独下单`,
   youSave: (/** @type {string} */ sum) => `特价已省 ${sum}`,
 };
