@@ -1,5 +1,5 @@
 /// The cart bar's content: the total, what it includes, and the checkout button.
-import { formatMoney } from '../../shared/i18n.js';
+import { formatMoney, textSize } from '../../shared/i18n.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
 import { basketTotal, pieceCount } from './basket.js';
@@ -16,9 +16,12 @@ export function cartSummary() {
   const warning = planSummary();
   const [total, lacking, fee] = [totalToPay(), belowMinimumBy(), feeNote()];
   const contents =
-    lacking && !warning
+    total && lacking && !warning
       ? texts.addForDelivery(formatMoney(lacking))
-      : [texts.cartOf(pieceCount()), warning].filter(Boolean).join(' · ');
+      : warning
+        ? // Large text has no room for both.
+          html`<span class=${textSize() ? 'sr' : ''}>${texts.cartOf(pieceCount())} · </span>${warning}`
+        : texts.cartOf(pieceCount());
   const pending = basketTotal() ? html`<span class="awaited-total" aria-hidden="true">…</span>` : nothing;
   return html`<footer class="cart">
     <button class="contents" aria-haspopup="dialog" @click=${() => openSheet('cart')}>

@@ -64,6 +64,6 @@ export function totalToPay() {
  */
 export function belowMinimumBy() {
   const [minimum, total] = [basket.fulfilment === 'delivery' ? deliveryFee()?.minimumOrder : undefined, basketTotal()];
-  if (!isPriced() || !minimum || !total || total.amount >= minimum.amount || programmeLines().length) return undefined;
+  if (!minimum || !total || total.amount >= minimum.amount || programmeLines().length) return undefined;
   return { ...minimum, amount: minimum.amount - total.amount };
 }

@@ -77,7 +77,7 @@ export function cartContents() {
     return html`<h2>${texts.cart}</h2>
       ${emptyCart()}`;
   const terms = basket.fulfilment === 'delivery' ? deliveryFee() : undefined;
-  const lacking = belowMinimumBy();
+  const lacking = totalToPay() && belowMinimumBy();
   const isFreeLater = terms?.fee.amount && terms.freeAbove && total && total.amount <= terms.freeAbove.amount;
   return html`${heading()}${cartLines(basket.lines.filter(line => !unavailable.includes(line)))}${unavailableCard()}${fulfilmentSwitch()}
   ${lacking ? html`<p class="note hot" role="status">${texts.addForDelivery(formatMoney(lacking))}</p>` : nothing}
