@@ -1,7 +1,12 @@
 /// The resident's data in localStorage, for offline use. It belongs to one user; an agent's data is stored per
 /// resident. A guest's cart and place are stored separately, and taken over at login.
 import { loadUserOrCached } from '../shared/offline-session.js';
-import { actingFor } from './shared/acting.js';
+
+/**
+ * The resident for whom an agent acts. It is stored per tab, so a new tab starts with the choice.
+ * @returns {{id: string, name: string} | null}
+ */
+export const actingFor = () => JSON.parse(sessionStorage.getItem('acting') ?? 'null');
 
 const USER_PREFIX = 'kept ';
 const GUEST_PREFIX = 'guest ';

@@ -11,7 +11,7 @@ const MIN_OUTAGE_MS = 1000;
 const RETRIED_WITHIN_MS = 8000;
 
 /** The connection status that views render. `isBusy`: the network works, and the server causes the outage. */
-export const connection = { isUp: true, isBusy: false, lostAt: 0 };
+export const connection = { isUp: true, isBusy: false };
 
 /** @type {Set<() => void>} */
 const listeners = new Set();
@@ -46,7 +46,7 @@ export function updateConnection() {
   const isUp = isReachable && failingPaths.size === 0 && !hasOutage;
   const isBusy = !isUp && isReachable && lastFailedStatus > 0;
   if (isUp === connection.isUp && isBusy === connection.isBusy) return;
-  Object.assign(connection, { isUp, isBusy, lostAt: isUp ? 0 : connection.lostAt || Date.now() });
+  Object.assign(connection, { isUp, isBusy });
   for (const listener of listeners) listener();
 }
 

@@ -173,7 +173,7 @@ export const countdownDial = (fraction, digits, unit, more = '') =>
  * @param {{isUp: boolean, isBusy: boolean}} connection
  * @param {string} [text]
  */
-export const offlineNote = (connection, text = connection.isBusy ? commonTexts.lineBusy : commonTexts.lineLost) =>
+export const offlineNote = (connection, text = connection.isBusy ? commonTexts.busy : commonTexts.lineLost) =>
   html`<div role="status">
     ${connection.isUp ? nothing : html`<p class="note hot lost">${icon('offline')}<span>${text}</span></p>`}
   </div>`;

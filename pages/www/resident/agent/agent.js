@@ -5,7 +5,7 @@ import { readPhone } from '../../shared/phone.js';
 import { localDate, language, commonTexts } from '../../shared/i18n.js';
 import { fetchAll } from '../../shared/lists.js';
 import { saveStored, loadStored } from '../offline.js';
-import { actFor } from '../shared/acting.js';
+import { actFor } from './acting.js';
 import { actionState, submitHandler, actionError } from '../shared/action.js';
 import { textField } from '../shared/form.js';
 import { cachedGet, withFullList } from '../shared/cache.js';

@@ -5,8 +5,7 @@ import { helpLink } from '../../shared/help.js';
 import { queueImport, lazyView } from '../../shared/lazy.js';
 import { connection, onConnectionChange, watchConnection } from '../../shared/connection.js';
 import { commonTexts, textSize } from '../../shared/i18n.js';
-import { saveStored, takeFromGuest, loadCurrentUser } from '../offline.js';
-import { actingFor, stopActing } from './acting.js';
+import { actingFor, saveStored, takeFromGuest, loadCurrentUser } from '../offline.js';
 import { errorNote, retryReads } from './cache.js';
 import { loadHome } from './place.js';
 import { texts } from './texts.js';
@@ -72,6 +71,7 @@ export function goTo(path, replacesHistory = false) {
 
 const none = () => /** @type {Template} */ (nothing);
 const voiceModule = lazyView(() => import('./voice.js'), none);
+const actingModule = lazyView(() => import('../agent/acting.js'), none);
 const scriptsModule = lazyView(() => import('../agent/scripts.js'), none);
 /**
  * Renders a sentence for an agent to read to the resident.
@@ -118,14 +118,7 @@ const frame = ({
       ${tabs(tab)}${side}${helpLink()}
     </header>`
   }
-  ${
-    me.isAgent
-      ? html`<p class="note for">
-          ${icon('people')}<span>${texts.actingFor(me.name)}</span
-          ><button class="plain" @click=${stopActing}>${texts.another}</button>
-        </p>`
-      : nothing
-  }
+  ${me.isAgent ? actingModule(({ actingBanner }) => actingBanner(me.name)) : nothing}
   ${offlineNote(connection, texts.lost)}${
     textSize() && !me.isAgent ? voiceModule(({ listenButton }) => listenButton()) : nothing
   }

@@ -33,7 +33,6 @@ export default {
   notForThisLogin: 'Your account has no access to this page',
   reconnecting: 'Reconnecting',
   lineLost: 'No connection. Reconnecting; your changes will be sent automatically.',
-  lineBusy: 'The server is busy. Retrying; your changes will be sent automatically.',
   busy: 'The server is busy. Please wait a moment.',
 
   largeType: 'Large text',

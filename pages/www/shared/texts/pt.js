@@ -35,7 +35,6 @@ export default {
   notForThisLogin: 'A sua conta não tem acesso a esta página',
   reconnecting: 'A religar',
   lineLost: 'Sem ligação, a tentar de novo. O que fizer é enviado depois.',
-  lineBusy: 'Servidor ocupado, a tentar de novo. O que fizer é enviado depois.',
   busy: 'O servidor está ocupado. Aguarde um momento.',
 
   largeType: 'Letra grande',

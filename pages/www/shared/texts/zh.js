@@ -29,7 +29,6 @@ export default {
   notForThisLogin: '您的账号无权访问此页面',
   reconnecting: '正在重连',
   lineLost: '网络已断开，正在重连。您的操作会在联网后自动提交。',
-  lineBusy: '服务器繁忙，正在重试。您的操作会自动提交。',
   busy: '服务器繁忙，请稍候。',
 
   largeType: '大字',

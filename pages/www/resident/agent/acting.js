@@ -1,7 +1,6 @@
-/// The resident for whom an agent acts. It is stored per tab, so a new tab starts with the choice.
-
-/** @returns {{id: string, name: string} | null} */
-export const actingFor = () => JSON.parse(sessionStorage.getItem('acting') ?? 'null');
+/// Names and changes the resident for whom an agent acts.
+import { html, icon } from '../../shared/render.js';
+import { texts } from '../shared/texts.js';
 
 /**
  * Clears the tab's drafts, so that nothing begun for one resident continues for the next.
@@ -21,4 +20,9 @@ function switchResident(next) {
  */
 export const actFor = (id, name) => switchResident({ id, name });
 
-export const stopActing = () => switchResident(null);
+/** @param {string} name the resident's */
+export const actingBanner = name =>
+  html`<p class="note for">
+    ${icon('people')}<span>${texts.actingFor(name)}</span
+    ><button class="plain" @click=${() => switchResident(null)}>${texts.another}</button>
+  </p>`;
