@@ -173,12 +173,13 @@ const isNew = ({ sizes }) => !sizes.some(size => shown.has(lineKey(size)));
  * @param {string} link
  * @param {string} path
  * @param {Product[]} products
+ * @param {boolean} [isShown] without products, the row has only its link
  */
-function productRow(title, link, path, products) {
+function productRow(title, link, path, products, isShown = products.length > 0) {
   const tiles = products.slice(0, MAX_TILES);
   for (const { sizes } of tiles.slice(0, wide.matches ? MAX_TILES : textSize() ? 2 : 3))
     for (const size of sizes) shown.add(lineKey(size));
-  return tiles.length
+  return isShown
     ? html`<section class="card shelf">
         <div class="title">
           <h2>${title}</h2>
@@ -203,7 +204,8 @@ function orderAgainRow() {
     texts.orderAgain,
     texts.addAll,
     `/resident/shop/?again=${order.orderId}#/basket`,
-    products.some(isNew) ? products.filter(isNew) : products,
+    products.filter(isNew),
+    products.length > 0,
   );
 }
 

@@ -195,6 +195,7 @@ class StatementPageTest extends PageTest {
         assertThat(page.locator(".closing .cost")).hasText(new String[] {"¥3.00", "¥22.47"});
         assertThat(Browsers.obstacles(page)).isEmpty();
         screenshot(page, "courier-closing");
+        platform.stubs.put("GET /v1/deliveries", _ -> Map.of("items", List.of(Map.of("rideMetres", 1840))));
         page.getByText("今日 ¥3.00").click();
 
         assertThat(page.locator(".banner .cost")).hasText("¥3.00");

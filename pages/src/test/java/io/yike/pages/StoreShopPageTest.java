@@ -384,7 +384,8 @@ class StoreShopPageTest extends PageTest {
         Page phone = open("../search/?q=noodles", DOOR);
         assertThat(phone.locator("main .cost")).containsText("¥2.50");
         phone.navigate(platform.uri() + "/resident/");
-        assertThat(phone.locator(".tiles .cost")).hasText(new String[] {"¥2.50"});
+        assertThat(phone.getByText("Reorder all")).isVisible();
+        assertThat(phone.locator(".tiles .cost")).hasText(new String[] {"¥2.50 was ¥3.20"});
 
         phone.getByText("Reorder all").click();
 
