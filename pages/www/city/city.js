@@ -6,7 +6,6 @@ import { startApp } from '../shared/start-app.js';
 import { startPolling } from '../shared/polling.js';
 import { lazyView } from '../shared/lazy.js';
 import { connection, hasRecentAnswer } from '../shared/connection.js';
-import { commonTexts } from '../shared/i18n.js';
 import { frame } from './frame/frame.js';
 import { isRecord, pageKey, redirectFor, renderPage } from './frame/pages.js';
 import { texts } from './frame/texts.js';
