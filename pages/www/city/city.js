@@ -6,7 +6,6 @@ import { startApp } from '../shared/start-app.js';
 import { startPolling } from '../shared/polling.js';
 import { lazyView } from '../shared/lazy.js';
 import { connection, hasRecentAnswer } from '../shared/connection.js';
-import { commonTexts } from '../shared/i18n.js';
 import { frame } from './frame/frame.js';
 import { isRecord, pageKey, redirectFor, renderPage } from './frame/pages.js';
 import { texts } from './frame/texts.js';
@@ -38,7 +37,7 @@ function page() {
   return frame(
     key,
     !isRecord(state) && !isChoosingFirstView,
-    html`${offlineNote(connection, hasRecentAnswer() ? texts.partlyDown : commonTexts.lineLost)}
+    html`${offlineNote(connection, hasRecentAnswer() ? texts.partlyDown : undefined)}
     ${isChoosingFirstView ? loadingPage() : renderPage(key, state.id)} ${dialogView()}`,
   );
 }

@@ -1,12 +1,11 @@
 /// The frame of the resident's pages: the current user, the header, the tabs, and an agent's banner.
-import { logIn, sleep } from '../../shared/api.js';
+import { logIn, retryLater, sleep } from '../../shared/api.js';
 import { redraw, html, icon, offlineNote, nothing, repeat, setTitle, showPage } from '../../shared/render.js';
 import { helpLink } from '../../shared/help.js';
 import { queueImport, lazyView } from '../../shared/lazy.js';
 import { connection, onConnectionChange, watchConnection } from '../../shared/connection.js';
 import { commonTexts, textSize } from '../../shared/i18n.js';
-import { saveStored, takeFromGuest, loadCurrentUser } from '../offline.js';
-import { actingFor, stopActing } from './acting.js';
+import { actingFor, saveStored, takeFromGuest, loadCurrentUser } from '../offline.js';
 import { errorNote, retryReads } from './cache.js';
 import { loadHome } from './place.js';
 import { texts } from './texts.js';
@@ -72,6 +71,7 @@ export function goTo(path, replacesHistory = false) {
 
 const none = () => /** @type {Template} */ (nothing);
 const voiceModule = lazyView(() => import('./voice.js'), none);
+const actingModule = lazyView(() => import('../agent/acting.js'), none);
 const scriptsModule = lazyView(() => import('../agent/scripts.js'), none);
 /**
  * Renders a sentence for an agent to read to the resident.
@@ -118,14 +118,7 @@ const frame = ({
       ${tabs(tab)}${side}${helpLink()}
     </header>`
   }
-  ${
-    me.isAgent
-      ? html`<p class="note for">
-          ${icon('people')}<span>${texts.actingFor(me.name)}</span
-          ><button class="plain" @click=${stopActing}>${texts.another}</button>
-        </p>`
-      : nothing
-  }
+  ${me.isAgent ? actingModule(({ actingBanner }) => actingBanner(me.name)) : nothing}
   ${offlineNote(connection, texts.lost)}${
     textSize() && !me.isAgent ? voiceModule(({ listenButton }) => listenButton()) : nothing
   }
@@ -223,21 +216,26 @@ export function openPage(view, onReady = () => {}, { guests = false } = {}) {
     // Moves the focus to the heading, so that a screen reader announces the new view.
     setTimeout(() => document.querySelector('h1')?.focus());
   });
-  identifyUser(guests)
-    .then(isIdentified => {
-      if (!isIdentified) return;
-      loadHome();
-      onReady();
-      showPage(() => {
-        const next = view();
-        setTitle(next.windowTitle ?? next.title);
-        return frame(next);
+  const start = () =>
+    identifyUser(guests)
+      .then(isIdentified => {
+        if (!isIdentified) return;
+        loadHome();
+        onReady();
+        showPage(() => {
+          const next = view();
+          setTitle(next.windowTitle ?? next.title);
+          return frame(next);
+        });
+        if (me.id)
+          sleep(CACHING_DELAY_MS)
+            .then(() => import('../../shared/offline-cache.js'))
+            .then(({ cachePages }) => cachePages('resident', [location.pathname, ...OFFLINE_PAGES]))
+            .catch(() => {});
+      })
+      .catch(failure => {
+        showPage(() => html`<main>${errorNote(failure)}</main>`);
+        retryLater(failure, start);
       });
-      if (me.id)
-        sleep(CACHING_DELAY_MS)
-          .then(() => import('../../shared/offline-cache.js'))
-          .then(({ cachePages }) => cachePages('resident', [location.pathname, ...OFFLINE_PAGES]))
-          .catch(() => {});
-    })
-    .catch(failure => showPage(() => html`<main>${errorNote(failure)}</main>`));
+  start();
 }

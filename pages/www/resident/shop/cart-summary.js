@@ -1,8 +1,8 @@
 /// The cart bar's content: the total, what it includes, and the checkout button.
-import { formatMoney } from '../../shared/i18n.js';
+import { formatMoney, textSize } from '../../shared/i18n.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
-import { pieceCount } from './basket.js';
+import { basketTotal, pieceCount } from './basket.js';
 import { belowMinimumBy, feeNote, totalToPay } from './cart-total.js';
 import { priceTag } from './controls.js';
 import { orderPosition, planSummary } from './groups/plan.js';
@@ -16,13 +16,17 @@ export function cartSummary() {
   const warning = planSummary();
   const [total, lacking, fee] = [totalToPay(), belowMinimumBy(), feeNote()];
   const contents =
-    lacking && !warning
+    total && lacking && !warning
       ? texts.addForDelivery(formatMoney(lacking))
-      : [texts.cartOf(pieceCount()), warning].filter(Boolean).join(' · ');
+      : warning
+        ? // Large text has no room for both.
+          html`<span class=${textSize() ? 'sr' : ''}>${texts.cartOf(pieceCount())} · </span>${warning}`
+        : texts.cartOf(pieceCount());
+  const pending = basketTotal() ? html`<span class="awaited-total" aria-hidden="true">…</span>` : nothing;
   return html`<footer class="cart">
     <button class="contents" aria-haspopup="dialog" @click=${() => openSheet('cart')}>
       ${icon('bag')}<span
-        >${total ? priceTag(total) : nothing}${fee ? html`<small class="fee"> ${fee}</small>` : nothing}<small
+        >${total ? priceTag(total) : pending}${fee ? html`<small class="fee"> ${fee}</small>` : nothing}<small
           class="line"
           >${contents}</small
         ></span

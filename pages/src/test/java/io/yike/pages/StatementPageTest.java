@@ -195,11 +195,12 @@ class StatementPageTest extends PageTest {
         assertThat(page.locator(".closing .cost")).hasText(new String[] {"¥3.00", "¥22.47"});
         assertThat(Browsers.obstacles(page)).isEmpty();
         screenshot(page, "courier-closing");
+        platform.stubs.put("GET /v1/deliveries", _ -> Map.of("items", List.of(Map.of("rideMetres", 1840))));
         page.getByText("今日 ¥3.00").click();
 
         assertThat(page.locator(".banner .cost")).hasText("¥3.00");
         assertThat(card(page, "待上交现金")).containsText("¥22.47");
-        assertThat(page.locator("summary")).containsText("代收 ¥22.47");
+        assertThat(page.locator("summary")).containsText("1.8 公里 · 代收 ¥22.47");
         assertThat(page.locator("summary .gain")).hasText("+¥3.00");
         assertThat(Browsers.obstacles(page)).isEmpty();
 
