@@ -223,7 +223,7 @@ paths:
       tags: [Outlet imports]
       operationId: exportMapOutlets
       summary: Export the map's places as a register
-      description: The named places of the city's OpenStreetMap extract that have a category in the rulebook, as a file for `importOutlets`. Places more than 1.2 km outside the city's bounds are left out. Without an extract, the file has only its header row.
+      description: The places of the city's OpenStreetMap extract that have a category in the rulebook, as a file for `importOutlets`. A shop without a name gets that of its category, and other places without a name are left out. Places more than 1.2 km outside the city's bounds are left out. Without an extract, the file has only its header row.
       responses:
         '200':
           description: One row per place, in WGS 84.
@@ -953,7 +953,7 @@ paths:
       description: |-
         Distributes the people of each cell over its homes, and measures the walk from each home. `GET /v1/coverage` measures one walk for each cell, so its figures can differ.
       parameters:
-        - {name: category, in: query, description: 'A category of the rulebook. Default: the basic category with the most people out of reach, among those that have an outlet.', schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
+        - {name: category, in: query, description: 'A category of the rulebook. Default: the basic category with the most people out of reach, among those that have an outlet. A category whose data is thin comes after the others.', schema: {$ref: '#/components/schemas/CategoryCode'}, example: pharmacy}
         - {$ref: '#/components/parameters/Minutes'}
         - {$ref: '#/components/parameters/Pace'}
         - {$ref: '#/components/parameters/District'}
@@ -2024,6 +2024,7 @@ components:
         category: {$ref: '#/components/schemas/CategoryCode'}
         minutes: {type: integer, format: int32, minimum: 0, maximum: 600, description: 'Walking time to the nearest outlet of the category, in minutes. Absent if none was found.'}
         state: {$ref: '#/components/schemas/ReachState'}
+        servedBy: {$ref: '#/components/schemas/CategoryCode', description: 'The category of the nearest outlet, if that is a larger one that serves the same need, such as `supermarket` for `convenience_store`.'}
         outletId: {type: string, format: uuid, description: 'The nearest outlet, if one was found.'}
         name: {type: string, minLength: 1, maxLength: 120, pattern: '^.*\S.*$', description: The name of that outlet.}
         secondName: {type: string, maxLength: 120, description: 'The name of that outlet in a second language, if any.'}
@@ -2065,7 +2066,7 @@ components:
       properties:
         category: {$ref: '#/components/schemas/CategoryCode'}
         minutes: {type: integer, format: int32, minimum: 0, maximum: 60, description: 'Maximum walking time, in minutes.'}
-        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of active outlets.}
+        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of active outlets, with the larger ones that serve the same need.'}
         reached: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people who reach an outlet.}
         unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: Number of people whose reach is unknown.}
         reachedPercent: {type: number, format: double, minimum: 0, maximum: 100, description: 'Percentage of people who reach an outlet, among those whose reach is known.'}
@@ -2201,7 +2202,8 @@ components:
       properties:
         category: {$ref: '#/components/schemas/CategoryCode'}
         minutes: {type: integer, format: int32, minimum: 0, maximum: 60, description: 'Maximum walking time, in minutes.'}
-        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of active outlets in the city.'}
+        outlets: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: 'Number of active outlets in the city, with the larger ones that serve the same need.'}
+        isThin: {type: boolean, description: 'Whether the category has implausibly few outlets for the city''s people, so that its data is probably incomplete.'}
         outOfReach: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'Number of people who reach no outlet.'}
         unknown: {type: integer, format: int64, minimum: 0, maximum: 2000000000, description: 'Number of people whose reach is unknown.'}
     NamedGap:
@@ -2231,6 +2233,8 @@ components:
         people: {$ref: '#/components/schemas/PeopleByWalk'}
         targetPercent: {type: integer, format: int32, minimum: 1, maximum: 100, description: The target percentage from the rulebook.}
         bounds: {$ref: '#/components/schemas/Area', description: 'The bounding box of the counted homes. Absent without a population.'}
+        mainBounds: {$ref: '#/components/schemas/Area', description: 'The box in which most of the people live: `bounds` without remote or thinly settled parts. Absent without a population.'}
+        alsoServedBy: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryCode'}, description: 'The categories of larger outlets that count for this one, such as `supermarket` for `convenience_store`.'}
         categories: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/CategoryGap'}, description: 'All categories, most people out of reach first. Those without any outlet come last.'}
         gaps: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/NamedGap'}, description: 'The largest gaps, most people first.'}
     Home:
@@ -2271,7 +2275,7 @@ components:
         isEstimated: {type: boolean, description: 'Whether walking times are straight-line estimates, because no street data is available.'}
         isPopulationEstimated: {type: boolean, description: 'Whether the population is estimated from its total and the map.'}
         homes: {type: array, maxItems: 12000, items: {$ref: '#/components/schemas/Home'}, description: 'The homes in the box.'}
-        outlets: {type: array, maxItems: 3000, items: {$ref: '#/components/schemas/MapOutlet'}, description: 'The category''s active outlets in the box. If it has more than 3,000, an even sample.'}
+        outlets: {type: array, maxItems: 3000, items: {$ref: '#/components/schemas/MapOutlet'}, description: 'The active outlets in the box that serve the category. If it has more than 3,000, an even sample.'}
         streetsWithoutBuildings: {type: array, maxItems: 3000, items: {$ref: '#/components/schemas/MapStreet'}, description: 'Residential streets with no building within 50 m; the 3,000 longest if the box has more. Empty with the method `streets`.'}
     StreetSite:
       type: object

@@ -26,6 +26,12 @@ export const cityName = (language !== city.languages[0] && city.secondName) || c
 export const isChinese = language === 'zh';
 
 /**
+ * Joins sentences, and skips the absent ones. Chinese has no space between them.
+ * @param {(string | number | false | null | undefined)[]} parts
+ */
+export const sentences = (...parts) => parts.filter(Boolean).join(isChinese ? '' : ' ');
+
+/**
  * @param {any} english
  * @param {any} translation
  * @returns {any}

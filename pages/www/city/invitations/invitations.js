@@ -4,7 +4,7 @@ import { copyableText } from '../../shared/copy.js';
 import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
 import { html, icon, nothing, repeat } from '../../shared/render.js';
 import { polledByKey } from '../../shared/polling.js';
-import { formatTime, localDate, formatDay } from '../../shared/i18n.js';
+import { formatTime, localDate, formatDay, sentences } from '../../shared/i18n.js';
 import { fetchAll } from '../../shared/lists.js';
 import { texts as cityTexts } from '../records/texts.js';
 import { texts } from './texts.js';
@@ -45,7 +45,7 @@ export const inviteByLink = ({ role, party, label }) =>
       run: async () => {},
       text: () =>
         html`<p><b>${title(invitation)}</b></p>
-          <p>${texts.linkMeans} ${validity(invitation)}</p>
+          <p>${sentences(texts.linkMeans, validity(invitation))}</p>
           ${copyableText(texts.link, invitation.link ?? '')}`,
     });
     await refresh(party);

@@ -3,6 +3,7 @@ import { roundedPeople } from '../../shared/estimate.js';
 import { navigate, viewLink, urlState } from '../../shared/url-state.js';
 import { nameOf } from '../../shared/names.js';
 import { html, nothing, redraw } from '../../shared/render.js';
+import { kindName } from '../../shared/rules.js';
 import { memoized } from '../parts.js';
 import {
   casesOf,
@@ -13,6 +14,7 @@ import {
   chosenPoint,
   hasLayer,
   pointParameter,
+  setView,
   spaces,
 } from './data.js';
 import { letterOf, pointsOf } from './figures.js';
@@ -134,7 +136,7 @@ function gapSpot(gap, summary) {
 const siteSpots = study =>
   sitesOf(study).map(site => ({
     at: site.point,
-    name: `${letterOf(site.rank)}: ${nameOfPlace(site)}`,
+    name: `${letterOf(site.rank)} ${texts.more(roundedPeople(site.people, study))}: ${nameOfPlace(site)}`,
     tag: html`<span class="gap-tag site"
       ><i class="gap-rank">${letterOf(site.rank)}</i><b>+${formatNumber(roundedPeople(site.people, study))}</b></span
     >`,
@@ -186,7 +188,8 @@ const around = ({ lat, lng }) =>
 let visited = /** @type {Point | undefined} */ (undefined);
 
 /**
- * The points to show: a place that was not tapped on the map, else the chosen gap, else all homes.
+ * The points to show: a place that was not tapped on the map, else the chosen gap, else most of the people. The
+ * sites, or without a study the largest gap, stay in view even if they are remote.
  * @param {GapSummary} summary
  * @param {SiteStudy | null} study
  */
@@ -194,8 +197,10 @@ function placeToShow(summary, study) {
   const [point, gap] = [chosenPoint(), chosenGap(summary)];
   if (!point || pointParameter(point) !== tapped) visited = point;
   if (visited) return around(visited);
-  if (gap) return [...pointsOf(gap.outline), ...(study ? sitesOf(study).map(site => site.point) : [])];
-  return summary.bounds ? cornersOf(summary.bounds) : [];
+  const sites = study ? sitesOf(study).map(site => site.point) : undefined;
+  if (gap) return [...pointsOf(gap.outline), ...(sites ?? [])];
+  const bounds = summary.mainBounds ?? summary.bounds;
+  return bounds ? [...cornersOf(bounds), ...(sites ?? summary.gaps.slice(0, 1).map(first => first.point))] : [];
 }
 
 /** @param {number} limit */
@@ -217,6 +222,17 @@ function ramp(limit) {
 }
 
 /** @param {SiteStudy} study */
+function beforeAndAfter(study) {
+  const isToday = Boolean(urlState().today);
+  return html`<div class="switch gap-flip">
+    <button aria-pressed=${isToday} @click=${() => setView({ today: 'yes' })}>${texts.today}</button>
+    <button aria-pressed=${!isToday} @click=${() => setView({ today: '' })}>
+      ${texts.withMore(sitesOf(study).length)}
+    </button>
+  </div>`;
+}
+
+/** @param {SiteStudy} study */
 const studyKeys = study =>
   html`<div class="gap-keys">
     ${legendKey('home-gained', study.aim === 'walk' ? texts.shorterWalk : texts.newlyReached)}
@@ -227,7 +243,7 @@ const studyKeys = study =>
 /**
  * @param {import('./data.js').Shown} shown
  * @param {{gaps: NamedGap[], study: SiteStudy | null, isAfter: boolean, place?: Point[]}} marks `isAfter` colours the
- *   homes as if the study's sites were open, and `place` replaces the points to show
+ *   homes as if the study's sites were open, and `place` replaces the points to show on a printed map
  */
 export function coverageMap({ summary, query, isStale }, { gaps, study, isAfter, place }) {
   const { at = '', help = '' } = urlState();
@@ -237,6 +253,7 @@ export function coverageMap({ summary, query, isStale }, { gaps, study, isAfter,
   const vacant = hasLayer('spaces') ? spaces().value : null;
   const unmapped = hasLayer('unmapped') && summary.isPopulationEstimated ? homes.value : null;
   const outlined = gaps.find(gap => gap.rank === litRank) ?? chosenGap(summary);
+  const served = [summary.category, ...(summary.alsoServedBy ?? [])];
   return mapFigure({
     label: texts.mapOf,
     homes,
@@ -246,10 +263,13 @@ export function coverageMap({ summary, query, isStale }, { gaps, study, isAfter,
       lines: linesOf(unmapped, outlined, at, isFarOut()),
       spots: spotsOf(dotsOf(homes.value, cells, help, vacant, isFarOut()), summary, gaps, study),
       onTap: choose,
+      // A site's label stands above its point.
+      margin: study ? 50 : 20,
     },
-    legend: html`${after ? studyKeys(after) : ramp((study ?? summary).minutes)}
+    legend: html`${study && sitesOf(study).length && !place ? beforeAndAfter(study) : nothing}
+      ${after ? studyKeys(after) : ramp((study ?? summary).minutes)}
       <div class="gap-keys">
-        ${legendKey('ink', texts.isThere, 'dot')}
+        ${legendKey('ink', served.length > 1 ? texts.list(served.map(kindName)) : texts.isThere, 'dot')}
         ${summary.people.unknown ? legendKey('home-unknown', texts.notKnown) : nothing}
         ${unmapped?.streetsWithoutBuildings.length ? legendKey('unmapped', texts.noBuildings, 'line') : nothing}
         ${cells ? [legendKey('demand', texts.foundNone, 'dot'), legendKey('edge', texts.foundNoneAround, 'dot')] : nothing}

@@ -3,6 +3,8 @@ import { requestJson, sendRequest } from '../../shared/api.js';
 import { fetchAll, pageOf } from '../../shared/lists.js';
 import { navigate, urlState, viewLink } from '../../shared/url-state.js';
 import { polled, polledByKey } from '../../shared/polling.js';
+import { withDistinctNames } from './figures.js';
+import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').GapMap} GapMap */
 /** @typedef {import('../../types.js').GapSummary} GapSummary */
@@ -32,11 +34,12 @@ let isLarge = false;
 /**
  * Returns the previous object if the response is unchanged, so that the map is not redrawn.
  * @param {Response} response
+ * @param {(body: any) => any} [prepare] changes a new response
  */
-async function parseUnlessUnchanged(response) {
+async function parseUnlessUnchanged(response, prepare = body => body) {
   const text = await response.text();
   // Two URLs can have the same response, as when one leaves the category to the service.
-  const body = [...lastResponses.values()].find(previous => previous.text === text)?.body ?? JSON.parse(text);
+  const body = [...lastResponses.values()].find(previous => previous.text === text)?.body ?? prepare(JSON.parse(text));
   lastResponses.set(response.url, { text, body });
   isLarge ||= text.length > LARGE_RESPONSE_CHARS;
   return body;
@@ -56,7 +59,11 @@ export const gaps = polledByKey(
 );
 /** @type {(walkQuery: string) => import('../../shared/polling.js').Polled<GapSummary>} */
 export const summaries = polledByKey(
-  async query => parseUnlessUnchanged(await sendRequest('GET', `/v1/gap-summary?${query}`)),
+  async query =>
+    parseUnlessUnchanged(await sendRequest('GET', `/v1/gap-summary?${query}`), summary => ({
+      ...summary,
+      gaps: withDistinctNames(summary.gaps, texts.withSide),
+    })),
   POLL_SECONDS,
 );
 /** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').PopulationStatus>} */

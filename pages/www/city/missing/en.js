@@ -5,6 +5,7 @@ import { many } from '../../shared/texts/en.js';
 const people = (/** @type {number} */ count) => (count === 1 ? '1 person' : `${grouped(count)} people`);
 const times = (/** @type {number} */ count) => (count === 1 ? 'once' : `${grouped(count)} times`);
 const aWalk = (/** @type {number} */ minutes) => `${[8, 11, 18].includes(minutes) ? 'an' : 'a'} ${minutes}-minute walk`;
+const SIDES = ['north', 'north-east', 'east', 'south-east', 'south', 'south-west', 'west', 'north-west'];
 
 /** @type {typeof import('./zh.js').default} */
 export default {
@@ -118,8 +119,14 @@ export default {
   alsoLacking: 'Also missing',
   list: names => names.join(', '),
   noOutlets: 'no outlets known',
-  noOutletsMeans: 'The register has no such outlet. The map may be incomplete.',
-  addOutlets: 'Add outlets',
+  fewOutlets: 'data is thin',
+  thinData: 'The data is thin. ',
+  fewKnown: (count, total) =>
+    `${count ? `Only ${many(count, 'outlet is', 'outlets are')}` : 'No outlet is'} known for ${people(total)}, so some gaps may not be real. `,
+  importRegister: 'Import the register',
+  manyUnknown: (count, percent) =>
+    `Not counted: ${people(count)} (${percent} %) at the map’s edge or far from streets.`,
+  withSide: (name, side, count) => `${name} (${SIDES[side]}${count ? ` ${count + 1}` : ''})`,
   findSites: 'Find sites for new outlets',
   findSiteForGap: 'Find a site for this gap',
   tooFarAway: 'People too far away',

@@ -44,6 +44,32 @@ export const letterOf = rank =>
   rank < 1 ? '' : letterOf(Math.floor((rank - 1) / 26)) + String.fromCharCode(65 + ((rank - 1) % 26));
 
 /**
+ * Tells places of one name apart by their side, as "Mill Road (north)", and then by a number.
+ * @template {{name?: string, secondName?: string, point: Point}} P
+ * @param {P[]} places
+ * @param {(name: string, side: number, count: number) => string} withSide `side` counts clockwise in eighths from the
+ *   north, and `count` is how many earlier places have the same name and side
+ * @returns {P[]}
+ */
+export function withDistinctNames(places, withSide) {
+  /** @type {string[]} */
+  const used = [];
+  return places.map(place => {
+    const { name, secondName, point } = place;
+    const same = places.filter(other => other.name === name || (secondName && other.secondName === secondName));
+    if (!name || same.length < 2) return place;
+    const from = (/** @type {'lat' | 'lng'} */ axis) =>
+      point[axis] - same.reduce((sum, other) => sum + other.point[axis], 0) / same.length;
+    const angle = Math.atan2(from('lng') * Math.cos((point.lat * Math.PI) / 180), from('lat'));
+    const side = (Math.round((4 * angle) / Math.PI) + 8) % 8;
+    const key = `${same[0]?.name} ${side}`;
+    const count = used.filter(other => other === key).length;
+    used.push(key);
+    return { ...place, name: withSide(name, side, count), secondName: secondName && withSide(secondName, side, count) };
+  });
+}
+
+/**
  * Returns a percentage: whole for an estimated population, and otherwise with one decimal. It is 100 only if nobody is
  * left out.
  * @param {number} part

@@ -20,7 +20,6 @@ import {
   setView,
 } from './data.js';
 import { amount } from './parts.js';
-import { sitesOf } from './study.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./data.js').GapSummary} GapSummary */
@@ -99,9 +98,13 @@ function kindsMenu(summary) {
   };
   return html`<p class="row soft"><span class="grow">${texts.whichKind}</span>${texts.outOfReach}</p>
     <ul>
-      ${listed.map(({ category, minutes, outlets, outOfReach }) => {
+      ${listed.map(({ category, minutes, outlets, isThin, outOfReach }) => {
         const cases = casesOf(demand?.find(each => each.category === category)?.unmet ?? []);
-        const notes = [texts.shortMinutes(minutes), !outlets && texts.noOutlets, cases && texts.orders(cases)];
+        const notes = [
+          texts.shortMinutes(minutes),
+          outlets ? isThin && texts.fewOutlets : texts.noOutlets,
+          cases && texts.orders(cases),
+        ];
         return html`<li>
           <a
             class="gap-row"
@@ -130,17 +133,6 @@ function layerTick(layer, text) {
   return html`<label class="tick"
     ><input type="checkbox" .checked=${live(hasLayer(layer))} @change=${toggle} /><span>${text}</span></label
   >`;
-}
-
-/** @param {SiteStudy} study */
-function beforeAndAfter(study) {
-  const isToday = Boolean(urlState().today);
-  return html`<div class="switch gap-flip">
-    <button aria-pressed=${isToday} @click=${() => setView({ today: 'yes' })}>${texts.today}</button>
-    <button aria-pressed=${!isToday} @click=${() => setView({ today: '' })}>
-      ${texts.withMore(sitesOf(study).length)}
-    </button>
-  </div>`;
 }
 
 /**
@@ -201,6 +193,5 @@ export function filters(summary, study) {
     ${minutes}<span class="gap-wide">${more()}</span>
     ${menu('layers', html`${sign('sliders')}<span class="gap-word">${texts.layers}</span>`, layers)}
     <span class="gap-wide">${table()}</span>
-    ${study && sitesOf(study).length && !as ? beforeAndAfter(study) : nothing}
   </div>`;
 }

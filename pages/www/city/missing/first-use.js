@@ -1,7 +1,7 @@
 /// First use: shows the homes that the map has, and estimates the population from one number.
 import { requestWithRetry } from '../../shared/api.js';
 import { distance } from '../../shared/distance.js';
-import { errorMessage } from '../../shared/i18n.js';
+import { errorMessage, sentences } from '../../shared/i18n.js';
 import { html, icon, nothing, redraw, showToast } from '../../shared/render.js';
 import { rulebook } from '../../shared/rules.js';
 import { navigate, viewLink } from '../../shared/url-state.js';
@@ -83,7 +83,7 @@ function form(status, found) {
         @input=${onInput}
     /></label>
     <p id="people-hint" class=${problem ? 'wrong' : 'soft'} aria-live="polite">
-      ${problem || `${density} ${texts.roundFigure}`}
+      ${problem || sentences(density, texts.roundFigure)}
     </p>
     <button class="go gap-next" ?disabled=${isRunning}>${isRunning ? texts.looking : texts.showGaps}</button>
   </form>`;

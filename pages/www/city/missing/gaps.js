@@ -67,19 +67,11 @@ function gapRow(gap, summary) {
 /** @param {GapSummary} summary */
 export function gapList(summary) {
   const { all } = urlState();
-  const hasOutlets = summary.categories.some(each => each.category === summary.category && each.outlets);
   if (!summary.gaps.length)
     return summary.people.near + summary.people.within
       ? html`<p class="note">${icon('check')}<span>${texts.nobodyFar(kindName(summary.category))}</span></p>`
       : nothing;
-  return html`${
-      hasOutlets
-        ? nothing
-        : html`<p class="note">
-            <span>${texts.noOutletsMeans} <a href=${viewLink({ view: 'outlets' }, {})}>${texts.addOutlets}</a></span>
-          </p>`
-    }
-    <ol aria-label=${texts.largestGaps}>
+  return html`<ol aria-label=${texts.largestGaps}>
       ${listedGaps(summary).map(gap => gapRow(gap, summary))}
     </ol>
     ${

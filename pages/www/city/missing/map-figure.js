@@ -79,13 +79,20 @@ function scaleBar() {
  */
 export const mapFigure = ({ label, homes, place, content, legend }) =>
   html`<figure class="gap-map" aria-busy=${!homes.isCurrent}>
-    ${map(label, { ...content, fit: fitOf(JSON.stringify({ place, timesRestored })), onView })}
-    <button class="gap-restore square" aria-label=${texts.restoreView} title=${texts.restoreView} @click=${restoreView}>
-      <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
-        <path d="M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5"></path>
-      </svg>
-    </button>
-    ${scaleBar()}
-    ${homes.error ? html`<p class="note hot" role="alert"><span>${errorMessage(homes.error)}</span></p>` : nothing}
+    <div class="gap-view">
+      ${map(label, { ...content, fit: fitOf(JSON.stringify({ place, timesRestored })), onView })}
+      <button
+        class="gap-restore square"
+        aria-label=${texts.restoreView}
+        title=${texts.restoreView}
+        @click=${restoreView}
+      >
+        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5"></path>
+        </svg>
+      </button>
+      ${scaleBar()}
+      ${homes.error ? html`<p class="note hot" role="alert"><span>${errorMessage(homes.error)}</span></p>` : nothing}
+    </div>
     ${legend ? html`<figcaption class="gap-legend">${legend}</figcaption>` : nothing}
   </figure>`;

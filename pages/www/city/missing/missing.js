@@ -22,7 +22,7 @@ import {
 import { coverageMap, lightGap } from './coverage-map.js';
 import { filters } from './filters.js';
 import { gapDetails, gapList, gapsHeadline, listedGaps } from './gaps.js';
-import { methodNote, peopleNote } from './method.js';
+import { manyUnknownNote, methodNote, peopleNote, thinDataNote } from './method.js';
 import { foldedSection } from './parts.js';
 import { chosenCount, currentStudy, DEFAULT_COUNT, sitesOf } from './study.js';
 import { texts } from './texts.js';
@@ -103,12 +103,13 @@ function findings(summary, state) {
   const gap = chosenGap(summary);
   if (gap && !state) return gapDetails(gap, summary);
   const study = state?.study;
-  return html`${
+  return html`${thinDataNote(summary)}${
     study && sitesOf(study).length
       ? sites(({ sitesHeadline }) => sitesHeadline(study, summary.targetPercent))
       : gapsHeadline(summary)
   }
-  ${tabs(Boolean(state))} ${state ? sites(({ sitesPart }) => sitesPart(summary, state)) : gapList(summary)}`;
+  ${manyUnknownNote(summary)} ${tabs(Boolean(state))}
+  ${state ? sites(({ sitesPart }) => sitesPart(summary, state)) : gapList(summary)}`;
 }
 
 /** @param {GapSummary} summary */
@@ -126,8 +127,7 @@ function footer(summary) {
   });
   return html`<footer class="soft">
     <p>
-      ${peopleNote(summary)}
-      ${summary.isPopulationEstimated ? html`<a href=${viewLink({ people: 'ask' })}>${texts.change}</a>` : nothing}
+      ${peopleNote(summary)}${summary.isPopulationEstimated ? html`<a class="gap-change" href=${viewLink({ people: 'ask' })}>${texts.change}</a>` : nothing}
     </p>
     <a href=${reportLink}>${texts.report}</a>
     ${foldedSection(texts.history, () => districts(({ districtsPart }) => districtsPart(summary.category)))}

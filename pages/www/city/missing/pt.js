@@ -7,6 +7,7 @@ const grouped = new Intl.NumberFormat('pt-PT').format;
 const people = (/** @type {number} */ count) => (count === 1 ? '1 pessoa' : `${grouped(count)} pessoas`);
 const failures = (/** @type {number} */ count) =>
   count === 1 ? '1 pedido falhado' : `${grouped(count)} pedidos falhados`;
+const SIDES = ['norte', 'nordeste', 'leste', 'sudeste', 'sul', 'sudoeste', 'oeste', 'noroeste'];
 
 /** @type {typeof import('./zh.js').default} */
 export default {
@@ -119,8 +120,14 @@ export default {
   alsoLacking: 'Também em falta',
   list: names => names.join(', '),
   noOutlets: 'nenhum conhecido',
-  noOutletsMeans: 'O cadastro não tem nenhum. O mapa pode estar incompleto.',
-  addOutlets: 'Adicionar',
+  fewOutlets: 'poucos dados',
+  thinData: 'Há poucos dados. ',
+  fewKnown: (count, total) =>
+    `Estabelecimentos conhecidos para ${people(total)}: ${count}. Algumas lacunas podem não ser reais. `,
+  importRegister: 'Importar o cadastro',
+  manyUnknown: (count, percent) =>
+    `Fora da contagem: ${people(count)} (${percent} %) no limite do mapa ou longe das ruas.`,
+  withSide: (name, side, count) => `${name} (${SIDES[side]}${count ? ` ${count + 1}` : ''})`,
   findSites: 'Procurar locais para abrir',
   findSiteForGap: 'Procurar um local para esta lacuna',
   tooFarAway: 'Pessoas sem acesso',

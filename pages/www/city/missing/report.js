@@ -1,7 +1,7 @@
 /// One page to print or save: the map, the largest gaps, the suggested sites, the method and the map's credit.
 import { now } from '../../shared/api.js';
 import { roundedPeople } from '../../shared/estimate.js';
-import { cityName, errorMessage, formatLongDay, localDate } from '../../shared/i18n.js';
+import { cityName, errorMessage, formatLongDay, localDate, sentences } from '../../shared/i18n.js';
 import { mapInfo } from '../../shared/map/map-info.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { kindName } from '../../shared/rules.js';
@@ -10,7 +10,7 @@ import { coverageMap } from './coverage-map.js';
 import { chosenDistrict } from './data.js';
 import { letterOf, pointsOf } from './figures.js';
 import { gapsHeadline, walkOfGap } from './gaps.js';
-import { methodNote, peopleNote } from './method.js';
+import { manyUnknownNote, methodNote, peopleNote, thinDataNote } from './method.js';
 import { formatNumber, nameOfPlace } from './parts.js';
 import { siteFacts, siteName, sitesHeadline, whoIsLeft } from './study-result.js';
 import { sitesOf } from './study.js';
@@ -51,7 +51,9 @@ function sitesColumn(study, goal) {
         ),
       )}
     </ol>
-    <p class="soft">${whoIsLeft(study)} ${study.spaces ? texts.lookedAt(study.spaces) : texts.streetPoints}</p>`;
+    <p class="soft">
+      ${sentences(whoIsLeft(study), study.spaces ? texts.lookedAt(study.spaces) : texts.streetPoints)}
+    </p>`;
 }
 
 /**
@@ -77,10 +79,10 @@ export function reportPage(shown, state) {
           <h2 class="say">${texts.reportTitle(kindName(summary.category), summary.minutes)}</h2>
           <small>${[cityName, chosenDistrict(), formatLongDay(localDate(now()))].filter(Boolean).join(' · ')}</small>
         </header>
-        ${coverageMap(shown, { gaps, study, isAfter: false, place })}
+        ${thinDataNote(summary)} ${coverageMap(shown, { gaps, study, isAfter: false, place })}
         <section>
           <h3>${texts.largestGaps}</h3>
-          ${gapsHeadline(summary)}
+          ${gapsHeadline(summary)} ${manyUnknownNote(summary)}
           <ol class="list">
             ${gaps.map(gap => row(gap.rank, nameOfPlace(gap), walkOfGap(gap), formatNumber(roundedPeople(gap.people, summary))))}
           </ol>
@@ -91,8 +93,8 @@ export function reportPage(shown, state) {
         </section>
         <footer class="soft">
           <p>
-            <b>${texts.method}</b> · ${peopleNote(summary)} ${methodNote(summary)}
-            ${study?.aim === 'walk' ? nothing : texts.siteMethod}
+            <b>${texts.method}</b> ·
+            ${sentences(peopleNote(summary), methodNote(summary), study?.aim !== 'walk' && texts.siteMethod)}
           </p>
           ${about?.credit ? html`<p>${texts.mapCredit(about.credit)} ${about.creditUrl}</p>` : nothing}
         </footer>

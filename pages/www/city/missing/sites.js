@@ -1,6 +1,6 @@
 /// The panel of where to open: the question, the best sites, and what they would change.
 import { roundedPeople } from '../../shared/estimate.js';
-import { errorMessage } from '../../shared/i18n.js';
+import { errorMessage, sentences } from '../../shared/i18n.js';
 import { urlState, viewLink } from '../../shared/url-state.js';
 import { html, icon, live, nothing, showToast, svg } from '../../shared/render.js';
 import { kindName } from '../../shared/rules.js';
@@ -139,8 +139,12 @@ function details(study, count) {
     >
     ${curve(study)}
     <p>
-      ${study.withinPercentOfBest ? texts.belowBest(study.withinPercentOfBest) : texts.isBest}
-      ${study.sitesFor95Percent ? texts.for95(study.sitesFor95Percent) : study.sitesFor95Percent === 0 ? nothing : texts.notFor95}
+      ${sentences(
+        study.withinPercentOfBest ? texts.belowBest(study.withinPercentOfBest) : texts.isBest,
+        study.sitesFor95Percent
+          ? texts.for95(study.sitesFor95Percent)
+          : study.sitesFor95Percent !== 0 && texts.notFor95,
+      )}
     </p>
     ${
       study.without?.length
@@ -215,8 +219,11 @@ export function sitesPart(summary, { study, isPending, error }) {
   ${
     gap
       ? html`<p>
-          ${texts.forGap(nameOfPlace(gap))}
-          <a href=${viewLink({ gap: '', study: '', count: DEFAULT_COUNT })}>${texts.wholeCity}</a>
+          ${texts.forGap(nameOfPlace(gap))}<a
+            class="gap-change"
+            href=${viewLink({ gap: '', study: '', count: DEFAULT_COUNT })}
+            >${texts.wholeCity}</a
+          >
         </p>`
       : nothing
   }

@@ -4,6 +4,8 @@ import { polledByKey } from '../../shared/polling.js';
 import { redraw } from '../../shared/render.js';
 import { urlState } from '../../shared/url-state.js';
 import { chosenDistrict, chosenGap, setView } from './data.js';
+import { withDistinctNames } from './figures.js';
+import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').SiteStudy} SiteStudy */
 /** @typedef {import('./data.js').GapSummary} GapSummary */
@@ -28,7 +30,11 @@ let failure;
  * @param {SiteStudy} study
  * @returns {Site[]}
  */
-export const sitesOf = study => (study.streetSites?.length ? study.streetSites : study.sites);
+export const sitesOf = study =>
+  withDistinctNames(
+    /** @type {Site[]} */ (study.streetSites?.length ? study.streetSites : study.sites),
+    texts.withSide,
+  );
 
 /** How many sites the URL asks for; 0 if it asks for none. */
 export const chosenCount = () => Math.max(0, Math.min(MAX_COUNT, Math.trunc(Number(urlState().count)) || 0));

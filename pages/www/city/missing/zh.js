@@ -1,5 +1,6 @@
 /// Chinese texts of the coverage view. en.js has the same keys.
 const grouped = new Intl.NumberFormat('en').format;
+const SIDES = ['北', '东北', '东', '东南', '南', '西南', '西', '西北'];
 
 export default {
   whatToSee: '视图',
@@ -121,8 +122,15 @@ export default {
   alsoLacking: '还缺',
   list: (/** @type {string[]} */ names) => names.join('、'),
   noOutlets: '暂无网点',
-  noOutletsMeans: '登记表里没有这类网点，地图数据可能不全。',
-  addOutlets: '添加网点',
+  fewOutlets: '数据不全',
+  thinData: '网点数据不全。',
+  fewKnown: (/** @type {number} */ count, /** @type {number} */ total) =>
+    `${grouped(total)} 人的城区${count ? `只登记了 ${count} 家` : '一家也没有登记'}，有些缺口可能并不存在。`,
+  importRegister: '导入登记表',
+  manyUnknown: (/** @type {number} */ count, /** @type {number} */ percent) =>
+    `另有 ${grouped(count)} 人（${percent} %）位于地图边缘或远离道路，未计入。`,
+  withSide: (/** @type {string} */ name, /** @type {number} */ side, /** @type {number} */ count) =>
+    `${name}（${SIDES[side]}${count ? ` ${count + 1}` : ''}）`,
   findSites: '为新网点选址',
   findSiteForGap: '为这处缺口选址',
   tooFarAway: '走不到的人数',

@@ -1,7 +1,7 @@
 /// Chinese texts. en.js has the same keys.
 export default {
   order: '订单',
-  store: '店铺',
+  store: '门店',
   status: '状态',
   items: '商品',
   placed: '下单时间',
@@ -12,7 +12,7 @@ export default {
   platform: '平台',
   unnumbered: '新订单',
   noNumber: '无单号',
-  storeStaff: '店铺自送',
+  storeStaff: '门店自送',
   numberOrPhone: '订单号或手机号',
   searchMeans: '搜索范围为全部日期。手机号须完整输入，按手机号查询会记入日志。',
   allDays: '全部日期',
@@ -47,7 +47,7 @@ export default {
     routing: '正在找店',
     inRound: '团购中',
     scheduled: '已预约',
-    offered: '待店铺接单',
+    offered: '待门店接单',
     accepted: '备货中',
     ready: '待自提',
     packed: '待骑手取货',

@@ -18,7 +18,7 @@ export default {
   secondName: '第二语言名称（选填）',
   onTheMap: '在地图上的位置',
   add: {
-    stores: '新建店铺',
+    stores: '新建门店',
     couriers: '新建骑手',
     points: '新建回收点',
     facilities: '新建设施',
@@ -27,7 +27,7 @@ export default {
     platforms: '新建平台',
   },
 
-  store: '店铺',
+  store: '门店',
   storeCount: (/** @type {number} */ count) => `共 ${count} 家`,
   toReview: '待审核',
   ordersToday: '今日订单',
@@ -57,7 +57,7 @@ export default {
   automatically: '自动接单',
   byHand: '手动接单',
   pause: '暂停接单',
-  pauseMeans: '店铺不再收到新订单，已接的订单照常完成。',
+  pauseMeans: '门店不再收到新订单，已接的订单照常完成。',
   howLong: '暂停时长',
   reopen: '恢复接单',
 

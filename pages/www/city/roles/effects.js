@@ -1,6 +1,6 @@
 /// What depends on a role: who else has it, and the work that is still open.
 import { requestJson } from '../../shared/api.js';
-import { errorMessage, formatMoney } from '../../shared/i18n.js';
+import { errorMessage, formatMoney, sentences } from '../../shared/i18n.js';
 import { fetchAll, pageOf } from '../../shared/lists.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { MAX_PAGES } from '../lists.js';
@@ -112,6 +112,6 @@ export async function roleEffects(membership) {
       }${work ? workList(work) : nothing}`,
     failure => warning(errorMessage(failure)),
   );
-  return html`<p>${texts.atOnce} ${mayInvite ? texts.linksEnd : ''}</p>
+  return html`<p>${sentences(texts.atOnce, mayInvite && texts.linksEnd)}</p>
     ${details}`;
 }

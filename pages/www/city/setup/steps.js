@@ -6,7 +6,15 @@ import { copyableText } from '../../shared/copy.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { nameOf } from '../../shared/names.js';
 import { html, nothing } from '../../shared/render.js';
-import { cityName, commonTexts, localDate, formatLongDay, errorMessage, UserError } from '../../shared/i18n.js';
+import {
+  cityName,
+  commonTexts,
+  localDate,
+  formatLongDay,
+  errorMessage,
+  UserError,
+  sentences,
+} from '../../shared/i18n.js';
 import { inviteByLink } from '../invitations/invitations.js';
 import { helpStep } from './help.js';
 import {
@@ -239,7 +247,7 @@ export const steps = () => [
         : texts.noStreets,
     state =>
       html`<p>${texts.mapMeans}</p>
-        ${state?.warning ? html`<p class="note hot">${texts.mapApprovalMeans} ${texts.noLawyer}</p>` : nothing}
+        ${state?.warning ? html`<p class="note hot">${sentences(texts.mapApprovalMeans, texts.noLawyer)}</p>` : nothing}
         ${inSettings('map.streets', ...(duties.mapApproval ? ['map.tiles', 'map.credit', 'map.publish-extract'] : []))}
         <div class="row">
           <a class="button" href=${viewLink({ view: 'addresses' }, {})}>${texts.addressList}</a>

@@ -11,7 +11,7 @@ export default {
   refuse: '拒绝',
   refused: '已拒绝',
   reason: '原因',
-  reasonMeans: '店铺会看到',
+  reasonMeans: '门店会看到',
   cloud: '厂商云平台',
   cloudMeans: '厂商云平台负责上报库存和控制出货。只有云平台在线时，售货机才会接到订单。',
   online: '在线',

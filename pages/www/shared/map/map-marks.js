@@ -97,17 +97,15 @@ function paintDot(context, { radius = 6, pin: kind, colour: tone }, [x, y], colo
 }
 
 /**
- * Returns the shortest offset that keeps a pin clear of others; none if its surroundings are full.
- * @param {Pixel} pixel
- * @param {Pixel[]} taken
+ * Returns the shortest offset that keeps a marker clear of others; none if its surroundings are full.
+ * @param {(right: number, down: number) => boolean} isFree
  * @returns {Pixel}
  */
-function freeOffset([x, y], taken) {
+function freeOffset(isFree) {
   for (let distance = 0; distance <= 3 * SPREAD_PIXELS; distance += SPREAD_PIXELS / 4)
     for (let turn = 0; turn < 1; turn += 1 / 12) {
       const [right, down] = [distance * Math.sin(2 * Math.PI * turn), distance * Math.cos(2 * Math.PI * turn)];
-      if (taken.every(other => Math.hypot(other[0] - x - right, other[1] - y - down) >= SPREAD_PIXELS))
-        return [right, down];
+      if (isFree(right, down)) return [right, down];
     }
   return [0, 0];
 }
@@ -116,15 +114,42 @@ function freeOffset([x, y], taken) {
 const overlap = (one, other) =>
   one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
 
+/** @param {HTMLElement} element */
+const boxOf = element => (element.firstElementChild ?? element).getBoundingClientRect();
+
 /**
- * Marks each tag as crowded that would overlap another, or the map's edge. Earlier tags have the first choice.
+ * Shrinks the tags, and moves each one aside that still overlaps an earlier one.
+ * @param {{spot: Spot, element: HTMLElement, offset: Pixel}[]} tags at their places, without an offset
+ * @param {(spot: Spot) => DOMRect} placeOf
+ */
+function spreadTags(tags, placeOf) {
+  for (const { element } of tags) element.className = 'map-tag crowded';
+  /** @type {DOMRect[]} */
+  const taken = [];
+  const isFree = (/** @type {DOMRect} */ box) => !taken.some(other => overlap(box, other));
+  for (const tag of tags) {
+    const own = [boxOf(tag.element), placeOf(tag.spot)];
+    if (own.every(isFree)) {
+      taken.push(...own);
+      continue;
+    }
+    tag.element.classList.add('moved');
+    const { x, y, width, height } = boxOf(tag.element);
+    /** @type {(right: number, down: number) => DOMRect} */
+    const moved = (right, down) => new DOMRect(x + right - 1, y + down - 1, width + 2, height + 2);
+    tag.offset = freeOffset((right, down) => isFree(moved(right, down)));
+    taken.push(moved(...tag.offset));
+  }
+}
+
+/**
+ * Restores the full size of each tag that has room for it. Earlier tags have the first choice.
  * @param {HTMLElement[]} elements
  * @param {DOMRect} frame the map's box
+ * @param {DOMRect[]} controls
  * @returns {DOMRect[]} the tags' boxes
  */
-function markCrowded(elements, frame) {
-  const boxOf = (/** @type {HTMLElement} */ element) => (element.firstElementChild ?? element).getBoundingClientRect();
-  for (const element of elements) element.classList.add('crowded');
+function widenTags(elements, frame, controls) {
   const boxes = elements.map(boxOf);
   elements.forEach((element, at) => {
     element.classList.remove('crowded');
@@ -132,7 +157,7 @@ function markCrowded(elements, frame) {
     if (
       box.left < frame.left ||
       box.right > frame.right ||
-      boxes.some((other, own) => own !== at && overlap(box, other))
+      [...boxes, ...controls].some((other, own) => own !== at && overlap(box, other))
     )
       element.classList.add('crowded');
     else boxes[at] = box;
@@ -148,7 +173,7 @@ function hideOverlapping(elements) {
   /** @type {DOMRect[]} */
   const shown = [];
   for (const element of [...elements].reverse()) {
-    const box = (element.firstElementChild ?? element).getBoundingClientRect();
+    const box = boxOf(element);
     const overlaps = shown.some(other => overlap(box, other));
     element.style.visibility = overlaps ? 'hidden' : '';
     if (!overlaps) shown.push(box);
@@ -215,19 +240,32 @@ export function spotLayer(pane, view, panBy) {
       }
       for (const marker of isSpread ? markers.filter(({ spot }) => spot.text) : []) {
         const [x, y] = view.toPixel(marker.spot.at);
-        const [right, down] = (marker.offset = freeOffset([x, y], heads));
+        const [right, down] = (marker.offset = freeOffset((east, south) =>
+          heads.every(other => Math.hypot(other[0] - x - east, other[1] - y - south) >= SPREAD_PIXELS),
+        ));
         heads.push([x + right, y + down]);
         taken.push([x + right, y + down + HEAD_PIXELS]);
       }
       for (const dot of dots) dot.pixel = view.toPixel(dot.spot.at);
+      const tags = markers.filter(({ spot }) => spot.tag);
+      for (const tag of tags) tag.offset = [0, 0];
       place();
       hideOverlapping(markers.filter(({ spot }) => spot.isOptional).map(({ element }) => element));
-      const tags = markers.filter(({ spot }) => spot.tag).map(({ element }) => element);
       const frame = tags[0] && pane.parentElement?.getBoundingClientRect();
-      if (frame)
-        for (const { left, right, top, height } of markCrowded(tags, frame))
-          for (let x = left + 8; x < right; x += 24)
-            taken.push([x - frame.left, top + height / 2 - frame.top + HEAD_PIXELS]);
+      if (!frame) return taken;
+      spreadTags(tags, spot => {
+        const [x, y] = view.toPixel(spot.at);
+        return new DOMRect(frame.left + x - 7, frame.top + y - 7, 14, 14);
+      });
+      place();
+      const controls = [...(pane.closest('yike-map')?.querySelectorAll('.zoom') ?? [])];
+      for (const { left, right, top, height } of widenTags(
+        tags.map(tag => tag.element),
+        frame,
+        controls.map(control => control.getBoundingClientRect()),
+      ))
+        for (let x = left + 8; x < right; x += 24)
+          taken.push([x - frame.left, top + height / 2 - frame.top + HEAD_PIXELS]);
       return taken;
     },
 

@@ -36,7 +36,8 @@ import { commonTexts } from '../i18n.js';
  * }} Spot a pin, an icon or a text as short as one marks what matters. Dots, and pins with a `radius`, are small:
  *   there may be thousands. A `caption` is a few words that lie below the other spots, and a `label` is a
  *   few words under a pin. A spot with `isOptional` is hidden while it would overlap a later one. A `tag` has the
- *   page's own look, and gets the class `crowded` while it would overlap an earlier one
+ *   page's own look, and gets the class `crowded` while it would overlap an earlier one. If it still does, it is
+ *   `moved` aside, with a line to its place
  * @typedef {{
  *   points: Point[],
  *   strokes?: Point[][],

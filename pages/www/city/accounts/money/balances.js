@@ -1,6 +1,6 @@
 /// Who owes whom, in all ledgers, and the internal accounts.
 import { city } from '../../../shared/city.js';
-import { formatMoney } from '../../../shared/i18n.js';
+import { formatMoney, sentences } from '../../../shared/i18n.js';
 import { html, nothing } from '../../../shared/render.js';
 import { nameOf } from '../../../shared/statement/parts.js';
 import { today } from '../../../shared/statement/range.js';
@@ -165,7 +165,9 @@ export function balances() {
         ],
         empty: { icon: 'check', text: accountTexts.settled, hint: accountTexts.settledYet },
       })}
-      <div class="stack">${recentCard()}${billsCard()}<small>${accountTexts.means} ${texts.fleetNote}</small></div>
+      <div class="stack">
+        ${recentCard()}${billsCard()}<small>${sentences(accountTexts.means, texts.fleetNote)}</small>
+      </div>
     </div>`;
 }
 

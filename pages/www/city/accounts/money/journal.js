@@ -1,6 +1,6 @@
 /// The journal of the whole city for a range of days: its totals, and its download.
 import { download } from '../../../shared/csv.js';
-import { cityName, errorMessage, formatLongDay, formatMoney } from '../../../shared/i18n.js';
+import { cityName, errorMessage, formatLongDay, formatMoney, sentences } from '../../../shared/i18n.js';
 import { polledByKey } from '../../../shared/polling.js';
 import { html, icon, nothing, redraw } from '../../../shared/render.js';
 import { sign } from '../../../shared/signs.js';
@@ -175,7 +175,7 @@ export function journalView() {
   const totals = ledgers?.flatMap(each => each.totals) ?? null;
   /** @type {TaxLine[]} */
   const taxes = ledgers?.flatMap(each => each.taxes) ?? [];
-  return html`<p class="soft">${texts.journalMeans} ${texts.totalsAreNet}</p>
+  return html`<p class="soft">${sentences(texts.journalMeans, texts.totalsAreNet)}</p>
     <div class="row wrap">
       ${picker.part()}
       <div class="row wrap push">

@@ -2,7 +2,7 @@
 import { discountOf } from '../../../shared/discount.js';
 import { kindOf, titleOf } from '../../../shared/coupons/terms.js';
 import { itemPicture } from '../../../shared/goods.js';
-import { commonTexts, formatMoney } from '../../../shared/i18n.js';
+import { commonTexts, formatMoney, sentences } from '../../../shared/i18n.js';
 import { lazyView } from '../../../shared/lazy.js';
 import { nameOf } from '../../../shared/names.js';
 import { formatPhone } from '../../../shared/phone.js';
@@ -150,7 +150,7 @@ export const mainCards = (record, reload) =>
     ${record.order.kind === 'routed' ? routing(m => m.routingCard(record.order)) : nothing}
     ${record.order.recipient || record.order.payer ? accessLog(record.order.orderId) : nothing}
     <p class="soft">
-      ${record.order.recipient || record.order.payer ? texts.readIsLogged : ''} ${texts.orderId}
+      ${sentences(record.order.recipient || record.order.payer ? texts.readIsLogged : '', texts.orderId)}
       <span class="id">${record.order.orderId}</span>
     </p>`;
 

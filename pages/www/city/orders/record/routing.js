@@ -1,6 +1,7 @@
 /// Why an order went to its store, or to none: the stores that were compared.
 import { inMiles } from '../../../shared/miles.js';
 import { cachedResource } from '../../../shared/polling.js';
+import { sentences } from '../../../shared/i18n.js';
 import { html, nothing } from '../../../shared/render.js';
 import { relevant, verdict } from '../../../shared/store-choice/store-choice.js';
 import { texts as choiceTexts } from '../../../shared/store-choice/texts.js';
@@ -44,7 +45,7 @@ export function routingCard({ orderId, number, endedAt, onlyStoreId, fulfilment 
   return dataTable({
     label: title,
     title,
-    aside: html`<small>${onlyStoreId ? choiceTexts.named : choiceTexts.rule} ${texts.timesMean}</small>`,
+    aside: html`<small>${sentences(onlyStoreId ? choiceTexts.named : choiceTexts.rule, texts.timesMean)}</small>`,
     isPlain: true,
     rows,
     key: row => row.storeId,

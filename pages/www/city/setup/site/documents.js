@@ -3,7 +3,7 @@ import { ApiError, requestJson } from '../../../shared/api.js';
 import { city } from '../../../shared/city.js';
 import { loadDraft, saveDraft } from '../../../shared/draft.js';
 import { isRunning, openFormDialog, runAction } from '../../../shared/forms.js';
-import { formatLongDay, language as readerLanguage, localDate, UserError } from '../../../shared/i18n.js';
+import { formatLongDay, language as readerLanguage, localDate, UserError, sentences } from '../../../shared/i18n.js';
 import { documentView } from '../../../shared/legal/document.js';
 import { texts as legalTexts } from '../../../shared/legal/texts.js';
 import { polled } from '../../../shared/polling.js';
@@ -253,7 +253,7 @@ function editor(current) {
         ></label
       >
     </div>
-    <p class="soft">${texts.formatHint} ${texts.linkHint}</p>
+    <p class="soft">${sentences(texts.formatHint, texts.linkHint)}</p>
     ${NAMES.map(name => documentCard(current, language, name))}${errorLine(error)}
     <div class="row wrap">
       <button class="go" ?disabled=${!draft} @click=${() => draft && publish(draft, current)}>${texts.publish}</button>

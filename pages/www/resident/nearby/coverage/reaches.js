@@ -44,7 +44,7 @@ export const walks = (label, reaches) =>
   html`<nav class="walks" aria-label=${label}>
     ${reaches.map(
       reach =>
-        html`<a class="quiet ${isServed(reach) ? '' : 'lacking'}" href="?category=${reach.category}"
+        html`<a class="quiet ${isServed(reach) ? '' : 'lacking'}" href="?category=${reach.servedBy ?? reach.category}"
           >${categoryPicture(reach.category)}<span
             >${categoryName(reach.category)}<b
               >${

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -232,6 +233,66 @@ class GapMapIT extends MappedCityTestBase {
                             .path("streetSites"))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void aSupermarketCountsAsAConvenienceStoreInEveryResult() {
+        importThreeEstates();
+        city.circle("larger");
+        String query = "category=convenience_store&minutes=8";
+
+        JsonNode summary = get("/v1/gap-summary?" + query);
+
+        assertThat(summary.path("people")).isEqualTo(get("/v1/gap-summary?" + QUERY).path("people"));
+        assertThat(summary.path("alsoServedBy").toString()).isEqualTo("[\"supermarket\"]");
+        assertThat(get("/v1/gaps?" + query).path("reached").asInt()).isEqualTo(300);
+        assertThat(get("/v1/homes?" + query + "&" + around(0, 100))
+                        .path("outlets")
+                        .findValuesAsString("name"))
+                .containsExactly("Corner Market");
+        JsonNode reach = get("/v1/reach?lat=" + lat(0) + "&lng=" + lng(0));
+        assertThat(category(reach, "convenience_store").path("servedBy").asString())
+                .isEqualTo("supermarket");
+        assertThat(category(reach, "supermarket").has("servedBy")).isFalse();
+        for (JsonNode result : List.of(summary, get("/v1/coverage"), get("/v1/circles/larger"))) {
+            assertThat(Stream.of("convenience_store", "fresh_food", "vegetable_market")
+                            .map(code -> category(result, code).path("outlets").asInt()))
+                    .containsExactly(1, 1, 0);
+        }
+        assertThat(study(Map.of("category", "convenience_store", "candidates", "streets", "count", 3))
+                        .path("streetSites")
+                        .findValuesAsString("people"))
+                .containsExactly("900", "500");
+    }
+
+    private static JsonNode category(JsonNode result, String code) {
+        return result.path("categories")
+                .valueStream()
+                .filter(one -> one.path("category").asString().equals(code))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void callsTheDataThinByThePeopleAndTheRulebooksWalk() {
+        estimate(6_000);
+        assertThat(thinCategories("")).doesNotContain("convenience_store").contains("laundry");
+
+        estimate(7_000);
+
+        assertThat(thinCategories("?minutes=15")).contains("convenience_store").doesNotContain("supermarket");
+        assertThat(get("/v1/gap-summary").path("category").asString())
+                .as("the worst category with plausible data")
+                .isEqualTo("fresh_food");
+    }
+
+    private List<String> thinCategories(String query) {
+        return get("/v1/gap-summary" + query)
+                .path("categories")
+                .valueStream()
+                .filter(one -> one.path("isThin").asBoolean())
+                .map(one -> one.path("category").asString())
+                .toList();
     }
 
     @Test

@@ -179,7 +179,7 @@ public final class GapsBench implements Callable<Integer> {
     /// datum.
     private List<CategoryOutlets> outlets(Path file) throws IOException {
         Map<String, List<Coordinate>> byCategory = new HashMap<>();
-        String[] rows = MapRegister.write(file, new CategoryMatcher(rules.aliasesByCategory()), null)
+        String[] rows = MapRegister.write(file, new CategoryMatcher(rules.aliasesByCategory()), code -> code, null)
                 .split("\r\n", -1);
         for (String row : rows) {
             String[] cells = row.split(",", -1);
@@ -193,7 +193,11 @@ public final class GapsBench implements Callable<Integer> {
         }
         return rules.categories().stream()
                 .map(category -> new CategoryOutlets(
-                        Pace.USUAL.metresIn(category.walk()), byCategory.getOrDefault(category.code(), List.of())))
+                        Pace.USUAL.metresIn(category.walk()),
+                        byCategory.entrySet().stream()
+                                .filter(outlets -> category.servedByAnyOf(List.of(outlets.getKey())))
+                                .flatMap(outlets -> outlets.getValue().stream())
+                                .toList()))
                 .toList();
     }
 

@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -124,14 +123,10 @@ class GradeCircles {
         outletsById
                 .values()
                 .removeIf(outlet -> outlet.profile().categories().stream().allMatch(rules::isUngraded));
-        Map<String, Integer> outlets = new HashMap<>();
-        outletsById
-                .values()
-                .forEach(outlet -> Set.copyOf(outlet.profile().categories())
-                        .forEach(category -> outlets.merge(category, 1, Integer::sum)));
         List<CategoryCount> categoryCounts = rules.gradedCategories().stream()
-                .map(category ->
-                        new CategoryCount(category.code(), category.tier(), outlets.getOrDefault(category.code(), 0)))
+                .map(category -> new CategoryCount(category.code(), category.tier(), (int) outletsById.values().stream()
+                        .filter(outlet -> category.servedByAnyOf(outlet.profile().categories()))
+                        .count()))
                 .toList();
         int[] gradedLayers =
                 rules.gradedCategories().stream().mapToInt(layers::layer).toArray();

@@ -3,6 +3,7 @@ package io.yike.city.gaps;
 import static io.yike.kit.wire.WireValues.wireValue;
 
 import io.yike.city.homes.Home;
+import io.yike.city.homes.MainArea;
 import io.yike.city.reach.WalkBand;
 import io.yike.city.rules.Rules;
 import io.yike.city.rules.Rules.Category;
@@ -26,7 +27,7 @@ final class GapSummaries {
 
     private GapSummaries() {}
 
-    private record Counted(Category category, int outlets, PeopleByWalkJson people) {
+    private record Counted(Category category, int outlets, boolean isThin, PeopleByWalkJson people) {
 
         long outOfReach() {
             return people.getBeyond() + people.getFar();
@@ -43,9 +44,10 @@ final class GapSummaries {
         int[] homes = IntStream.range(0, layers.homes().size())
                 .filter(home -> layers.homes().get(home).isIn(district))
                 .toArray();
+        long cityPeople = layers.people();
         // A category without any outlet usually only lacks data, so it must not hide the real gaps.
         List<Counted> ranked = rules.categories().stream()
-                .map(category -> count(layers, category, homes))
+                .map(category -> count(layers, category, homes, cityPeople))
                 .sorted(Comparator.<Counted, Boolean>comparing(counted -> counted.outlets() == 0)
                         .thenComparing(Counted::outOfReach, Comparator.reverseOrder()))
                 .toList();
@@ -55,7 +57,8 @@ final class GapSummaries {
                                 && counted.category().tier() == Tier.BASIC
                                 && counted.category().countsTowardsGrades()
                         : counted.category().equals(requested))
-                .findFirst()
+                // The first with plausible data, or else the first.
+                .min(Comparator.comparing(Counted::isThin))
                 .orElse(ranked.getFirst());
         int layer = layers.layer(chosen.category());
         Targets targets = rules.targets();
@@ -69,18 +72,23 @@ final class GapSummaries {
                 .targetPercent(targets == null ? null : targets.reachedPercent())
                 .bounds(bounds(
                         IntStream.of(homes).mapToObj(walks.homes().homes()::get).toList()))
+                .mainBounds(mainBounds(walks, homes))
+                .alsoServedBy(chosen.category().alsoServedBy().stream()
+                        .filter(code -> rules.find(code).isPresent())
+                        .toList())
                 .categories(ranked.stream()
                         .map(counted -> new CategoryGapJson()
                                 .category(counted.category().code())
                                 .minutes(layers.minutes().get(layers.layer(counted.category())))
                                 .outlets(counted.outlets())
+                                .isThin(counted.isThin())
                                 .outOfReach(counted.outOfReach())
                                 .unknown(counted.people().getUnknown()))
                         .toList())
                 .gaps(walks.gaps(chosen.category(), layers.outOfReach(layer, district)));
     }
 
-    private static Counted count(Layers layers, Category category, int[] homes) {
+    private static Counted count(Layers layers, Category category, int[] homes, long cityPeople) {
         int layer = layers.layer(category);
         long near = 0;
         long within = 0;
@@ -98,11 +106,21 @@ final class GapSummaries {
                 case UNKNOWN -> unknown += count;
             }
         }
-        long outlets = layers.locations().get(layer).stream()
-                .map(location -> location.outlet().id())
-                .distinct()
-                .count();
-        return new Counted(category, (int) outlets, new PeopleByWalkJson(near, within, beyond, far, unknown));
+        int outlets = layers.outlets(layer);
+        return new Counted(
+                category,
+                outlets,
+                ThinData.isThin(outlets, cityPeople, category.minutes()),
+                new PeopleByWalkJson(near, within, beyond, far, unknown));
+    }
+
+    private static @Nullable AreaJson mainBounds(HomeWalks walks, int[] homes) {
+        long[] people = new long[walks.layers().homes().size()];
+        IntStream.of(homes)
+                .forEach(home -> people[home] = walks.layers().homes().get(home).people());
+        return bounds(MainArea.find(walks.homes().places(), people).stream()
+                .map(walks.homes().homes()::get)
+                .toList());
     }
 
     /// Returns the bounding box of the homes; null if there are none.

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the homes of one extract.
 ///
 /// A building counts fully if it is marked as a home, or is unmarked and stands on residential land. Another unmarked
-/// building of a home's size counts half, unless its land has another use. Its weight is its footprint times its
-/// floors.
+/// building of a home's size counts half, unless its land has another use or it belongs to a complex of offices. Its
+/// weight is its footprint times its floors.
 public final class HomeReader {
 
     /// Limits the points of the features to a third of the heap.
@@ -31,6 +31,11 @@ public final class HomeReader {
 
     /// A larger outline is usually a whole block or a hall.
     private static final double MAX_SQUARE_METRES = 2_000;
+
+    /// An unmarked building of this size is part of a complex of offices if a large office building is near it.
+    private static final double MIN_ANNEX_SQUARE_METRES = 400;
+
+    private static final double ANNEX_METRES = 120;
 
     private static final int MIN_HOMES_WITH_FLOORS = 20;
     private static final double DEFAULT_FLOORS = 3;
@@ -73,7 +78,16 @@ public final class HomeReader {
         with(features, Use.RESIDENTIAL_LAND, Use.NEIGHBOURHOOD)
                 .forEach(area ->
                         neighbourhoods.add(new Place(centre(area), area.value().name())));
-        with(features, Use.HOME, Use.UNMARKED_BUILDING, Use.OTHER_BUILDING).forEach(this::addBuilding);
+        Squares<Coordinate> largeOffices = new Squares<>(
+                with(features, Use.OFFICE_BUILDING).stream()
+                        .filter(office -> squareMetres(office.lines()) > MAX_SQUARE_METRES)
+                        .flatMap(office -> office.lines().stream())
+                        .flatMap(ring -> points(ring).stream())
+                        .toList(),
+                corner -> corner,
+                ANNEX_METRES);
+        with(features, Use.HOME, Use.UNMARKED_BUILDING, Use.OFFICE_BUILDING, Use.OTHER_BUILDING)
+                .forEach(building -> addBuilding(building, largeOffices));
         Squares<Coordinate> built = new Squares<>(buildingCentres, centre -> centre, BUILDING_METRES);
         with(features, Use.RESIDENTIAL_STREET, Use.STREET, Use.PATH)
                 .forEach(street -> street.lines().forEach(line -> addStreet(street.value(), line, built)));
@@ -100,11 +114,11 @@ public final class HomeReader {
         return bounds == null || bounds.contains(point.latitude(), point.longitude());
     }
 
-    private void addBuilding(Feature<MapTags> feature) {
+    private void addBuilding(Feature<MapTags> feature, Squares<Coordinate> largeOffices) {
         Coordinate centre = centre(feature);
         buildingCentres.add(centre);
         Use use = feature.value().use();
-        if (use == Use.OTHER_BUILDING || !isInCity(centre)) {
+        if (use == Use.OFFICE_BUILDING || use == Use.OTHER_BUILDING || !isInCity(centre)) {
             return;
         }
         double footprint = squareMetres(feature.lines()) - squareMetres(feature.holes());
@@ -113,7 +127,10 @@ public final class HomeReader {
         boolean counts = use == Use.HOME
                 ? footprint > 0
                 : footprint >= MIN_SQUARE_METRES && (isCertain || (ground == null && footprint <= MAX_SQUARE_METRES));
-        if (counts) {
+        boolean isAnnex = !isCertain
+                && footprint >= MIN_ANNEX_SQUARE_METRES
+                && !largeOffices.near(centre, ANNEX_METRES).isEmpty();
+        if (counts && !isAnnex) {
             Line ring = feature.lines().stream()
                     .max(Comparator.comparingDouble(HomeReader::squareMetres))
                     .orElseThrow();

@@ -26,7 +26,29 @@ record MapTags(Use use, double floors, @Nullable MapName name) {
             "farm");
 
     private static final List<String> OTHER_USE_KEYS = List.of(
-            "shop", "office", "amenity", "tourism", "leisure", "craft", "healthcare", "man_made", "power", "railway");
+            "shop",
+            "office",
+            "amenity",
+            "tourism",
+            "leisure",
+            "craft",
+            "healthcare",
+            "man_made",
+            "power",
+            "railway",
+            "aeroway",
+            "club",
+            "government",
+            "industrial",
+            "military",
+            "public_transport",
+            "religion",
+            "sport",
+            "ruins",
+            "abandoned:building");
+
+    private static final Set<String> OFFICES = Set.of("office", "commercial");
+    private static final Set<String> LODGINGS = Set.of("hotel", "hostel", "motel");
 
     private static final Map<String, Set<String>> LAND_WITHOUT_HOMES = Map.of(
             "amenity",
@@ -45,6 +67,7 @@ record MapTags(Use use, double floors, @Nullable MapName name) {
         HOME,
         /// A building whose use the map does not state.
         UNMARKED_BUILDING,
+        OFFICE_BUILDING,
         OTHER_BUILDING,
         RESIDENTIAL_LAND,
         LAND_WITHOUT_HOMES,
@@ -68,7 +91,7 @@ record MapTags(Use use, double floors, @Nullable MapName name) {
                 String floors = tags.getOrDefault("building:levels", "");
                 yield new MapTags(use, FLOORS.matcher(floors).matches() ? Double.parseDouble(floors) : 0, null);
             }
-            case OTHER_BUILDING, LAND_WITHOUT_HOMES -> new MapTags(use, 0, null);
+            case OFFICE_BUILDING, OTHER_BUILDING, LAND_WITHOUT_HOMES -> new MapTags(use, 0, null);
             case RESIDENTIAL_LAND, NEIGHBOURHOOD, RESIDENTIAL_STREET, STREET, PATH ->
                 new MapTags(use, 0, MapName.of(tags));
         };
@@ -77,12 +100,7 @@ record MapTags(Use use, double floors, @Nullable MapName name) {
     private static @Nullable Use useOfWay(Map<String, String> tags) {
         String building = tags.getOrDefault("building", "no");
         if (!building.equals("no")) {
-            if (HOMES.contains(building)) {
-                return Use.HOME;
-            }
-            boolean isUnmarked =
-                    building.equals("yes") && OTHER_USE_KEYS.stream().noneMatch(tags::containsKey);
-            return isUnmarked ? Use.UNMARKED_BUILDING : Use.OTHER_BUILDING;
+            return useOfBuilding(building, tags);
         }
         RoadClass road = RoadClass.of(tags);
         if (road != null) {
@@ -94,6 +112,24 @@ record MapTags(Use use, double floors, @Nullable MapName name) {
         boolean hasNoHomes = LAND_WITHOUT_HOMES.entrySet().stream()
                 .anyMatch(land -> land.getValue().contains(tags.getOrDefault(land.getKey(), "")));
         return hasNoHomes ? Use.LAND_WITHOUT_HOMES : null;
+    }
+
+    /// Classifies a building. Its present use overrides the type that it was built as. A home may have a shop or an
+    /// office in it, but a hotel takes the whole house.
+    private static Use useOfBuilding(String type, Map<String, String> tags) {
+        List<String> uses = List.of(tags.getOrDefault("building:use", type).split(" ?; ?", -1));
+        if (uses.stream().anyMatch(HOMES::contains)) {
+            return LODGINGS.contains(tags.getOrDefault("tourism", "")) ? Use.OTHER_BUILDING : Use.HOME;
+        }
+        if (uses.stream().anyMatch(OFFICES::contains) || has(tags, "office")) {
+            return Use.OFFICE_BUILDING;
+        }
+        boolean isUnmarked = uses.contains("yes") && OTHER_USE_KEYS.stream().noneMatch(key -> has(tags, key));
+        return isUnmarked ? Use.UNMARKED_BUILDING : Use.OTHER_BUILDING;
+    }
+
+    private static boolean has(Map<String, String> tags, String key) {
+        return !tags.getOrDefault(key, "no").equals("no");
     }
 
     private static @Nullable Use useOfRoad(RoadClass road, Map<String, String> tags) {

@@ -4,6 +4,7 @@ import io.yike.city.CitySettings;
 import io.yike.city.register.CategoryMatcher;
 import io.yike.city.register.MapRegister;
 import io.yike.city.rules.Rulebooks;
+import io.yike.city.rules.Rules;
 import io.yike.facts.CityFacts;
 import io.yike.kit.compute.LongComputation;
 import io.yike.kit.problem.Problem;
@@ -40,15 +41,24 @@ class ExportMapOutlets {
     synchronized String csv() {
         Optional<Path> extract = StreetMap.findFile(settings.streets())
                 .filter(file -> file.toString().toLowerCase(Locale.ROOT).endsWith(".pbf"));
-        var categories = new CategoryMatcher(rulebooks.rules().aliasesByCategory());
+        Rules rules = rulebooks.rules();
+        var categories = new CategoryMatcher(rules.aliasesByCategory());
         try {
             return extract.isEmpty()
                     ? MapRegister.HEADER
                     : READING.run(() -> MapRegister.write(
-                            extract.get(), categories, city.bounds().orElse(null)));
+                            extract.get(),
+                            categories,
+                            code -> name(rules, code),
+                            city.bounds().orElse(null)));
         } catch (IOException unreadable) {
             log.warn("Reading the places of the extract failed: {}", unreadable.getMessage());
             throw new ProblemException(Problem.unavailable(Duration.ofMinutes(1)));
         }
+    }
+
+    private String name(Rules rules, String category) {
+        Rules.BilingualText name = rules.find(category).orElseThrow().name();
+        return city.languages().getFirst().equals("zh") ? name.zh() : name.en();
     }
 }

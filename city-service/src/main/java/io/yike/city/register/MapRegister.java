@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the named places of an OpenStreetMap extract as a file that [Register] reads. Places without a category in
+/// Writes the places of an OpenStreetMap extract as a file that [Register] reads. Places without a category in
 /// the rulebook are left out, so that banks and churches do not wait for a review.
 public final class MapRegister {
 
@@ -23,8 +24,7 @@ public final class MapRegister {
 
     private static final List<String> KIND_KEYS =
             List.of("shop", "amenity", "craft", "leisure", "healthcare", "highway", "railway");
-    private static final List<String> COPIED_KEYS =
-            List.of("name", "addr:street", "addr:housenumber", "opening_hours", "phone");
+    private static final List<String> COPIED_KEYS = List.of("addr:street", "addr:housenumber", "opening_hours", "phone");
 
     /// Limits the points of the places' outlines to a small part of the heap.
     private static final long HEAP_BYTES_PER_POINT = 900;
@@ -36,11 +36,18 @@ public final class MapRegister {
 
     /// Writes the file. An extract can have single points far outside its area, such as the stops of a bus line.
     ///
+    /// @param nameOfCategory names a shop that has no name. Other places without a name are left out
     /// @param bounds the city's bounds; null if it has none
-    public static String write(Path extract, CategoryMatcher kinds, CityFacts.@Nullable Bounds bounds)
+    public static String write(
+            Path extract,
+            CategoryMatcher kinds,
+            UnaryOperator<String> nameOfCategory,
+            CityFacts.@Nullable Bounds bounds)
             throws IOException {
         List<Feature<String>> places = Features.read(
-                extract, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_POINT, (_, tags) -> cells(tags, kinds));
+                extract,
+                Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_POINT,
+                (_, tags) -> cells(tags, kinds, nameOfCategory));
         return places.stream()
                 .filter(place -> bounds == null || isInReach(place, bounds))
                 .map(place -> String.format(
@@ -55,18 +62,23 @@ public final class MapRegister {
         return nearest.metresTo(new Coordinate(place.latitude(), place.longitude())) <= MARGIN_METRES;
     }
 
-    private static @Nullable String cells(Map<String, String> tags, CategoryMatcher kinds) {
-        String name = tags.getOrDefault("name", "");
+    private static @Nullable String cells(
+            Map<String, String> tags, CategoryMatcher kinds, UnaryOperator<String> nameOfCategory) {
+        String name = tags.getOrDefault("name", tags.containsKey("shop") ? tags.getOrDefault("brand", "") : "");
         // The US gazetteer, which OpenStreetMap imported, marks places that no longer exist in their names.
-        if (name.isBlank() || name.endsWith("(historical)") || "yes".equals(tags.get("disused"))) {
+        if ((name.isBlank() && !tags.containsKey("shop"))
+                || name.endsWith("(historical)")
+                || "yes".equals(tags.get("disused"))) {
             return null;
         }
         Optional<String> category = KIND_KEYS.stream()
                 .flatMap(key -> Stream.ofNullable(tags.get(key)))
                 .flatMap(value -> kinds.matchWhole(value).stream())
                 .findFirst();
-        return category.map(code -> COPIED_KEYS.stream()
-                        .map(key -> Csv.row(tags.get(key)).stripTrailing())
+        return category.map(code -> Stream.concat(
+                                Stream.of(name.isBlank() ? nameOfCategory.apply(code) : name),
+                                COPIED_KEYS.stream().map(key -> tags.getOrDefault(key, "")))
+                        .map(cell -> Csv.row(cell).stripTrailing())
                         .collect(Collectors.joining(",", code + ",", "")))
                 .orElse(null);
     }

@@ -42,6 +42,11 @@ public record Rules(
     /// The maximum number of categories that the API contract allows.
     private static final int MAX_CATEGORIES = 200;
 
+    /// For a category, the categories of larger outlets that sell the same goods, and so serve its need too.
+    private static final Map<String, List<String>> LARGER = Map.of(
+            "convenience_store", List.of("supermarket"),
+            "fresh_food", List.of("supermarket", "vegetable_market"));
+
     public Rules {
         categories = List.copyOf(categories);
         grades = List.copyOf(grades);
@@ -86,6 +91,16 @@ public record Rules(
 
         public boolean countsTowardsGrades() {
             return !Boolean.FALSE.equals(graded);
+        }
+
+        /// Returns the codes of the larger categories whose outlets count for this one.
+        public List<String> alsoServedBy() {
+            return LARGER.getOrDefault(code, List.of());
+        }
+
+        /// Whether an outlet of these categories satisfies the need for this one.
+        public boolean servedByAnyOf(List<String> codes) {
+            return codes.contains(code) || alsoServedBy().stream().anyMatch(codes::contains);
         }
 
         Category withGraded(boolean counts) {

@@ -30,11 +30,13 @@ import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.travel.Coordinate;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
@@ -157,6 +159,13 @@ class SitesController implements SitesApi {
         return ResponseEntity.noContent().build();
     }
 
+    /// Returns the locations of the projects that will serve a category.
+    private List<Coordinate> planned(Category category) {
+        return Stream.concat(Stream.of(category.code()), category.alsoServedBy().stream())
+                .flatMap(code -> spaces.listPlanned(code).stream())
+                .toList();
+    }
+
     @Override
     public ResponseEntity<SiteStudyJson> studySites(String idempotencyKey, SiteQuestionJson body) {
         currentCaller.get().require(Role.OPERATOR);
@@ -176,7 +185,7 @@ class SitesController implements SitesApi {
                             ? Pace.USUAL
                             : constant(Pace.class, body.getPace().getValue()),
                     candidateSpaces,
-                    Boolean.TRUE.equals(body.getCountsProjects()) ? spaces.listPlanned(category.code()) : List.of(),
+                    Boolean.TRUE.equals(body.getCountsProjects()) ? planned(category) : List.of(),
                     body.getOrdersShare(),
                     body.getAim() == SiteAimJson.WALK,
                     Boolean.TRUE.equals(body.getByHome()),

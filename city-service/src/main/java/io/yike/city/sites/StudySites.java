@@ -59,6 +59,9 @@ class StudySites {
     /// In a study for one gap, its people weigh this many times as much as others, who decide between equal sites.
     private static final int GAP_WEIGHT = 100;
 
+    /// A point on a street is not offered this near an outlet, nor within half of the walk if that is less.
+    private static final int NEXT_DOOR_METRES = 150;
+
     private final CityMap cityMap;
     private final HomeMap homeMap;
     private final CityHomes cityHomes;
@@ -233,10 +236,16 @@ class StudySites {
                 wanted[home] = inGap.get(home) ? wanted[home] : 0;
             }
             return map.sitesFor(places, wanted, metres).stream()
+                    .filter(point -> !isNextToAnOutlet(point))
                     .map(point ->
                             new Candidate(point, null, map.nearestStreet(point).orElse(null), unservedAround(point)))
                     .filter(candidate -> helpsTheGap(candidate.unserved()))
                     .toList();
+        }
+
+        private boolean isNextToAnOutlet(Coordinate point) {
+            return layers.locations().get(layer).stream()
+                    .anyMatch(outlet -> outlet.place().metresTo(point) < Math.min(NEXT_DOOR_METRES, metres / 2));
         }
 
         private Catchment unservedAround(Coordinate site) {

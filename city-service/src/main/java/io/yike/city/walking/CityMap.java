@@ -20,6 +20,7 @@ import io.yike.travel.Coordinate;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ public class CityMap {
     /// @param cacheKey changes whenever the map's data does
     /// @param homes the populated cells
     /// @param minutes the walking time of each category
-    /// @param locations the active outlets of each category
+    /// @param locations the active outlets that serve each category
     /// @param activeOutlets the active outlets of all categories
     public record Layers(
             String cacheKey,
@@ -117,6 +118,14 @@ public class CityMap {
 
         public Walk walk(int home, int layer) {
             return map.walk(home, layer);
+        }
+
+        /// Counts the outlets that serve a category. A mobile outlet counts once.
+        public int outlets(int layer) {
+            return (int) locations.get(layer).stream()
+                    .map(location -> location.outlet().id())
+                    .distinct()
+                    .count();
         }
 
         public long people() {
@@ -236,7 +245,7 @@ public class CityMap {
 
     private static List<OutletLocation> locationsOf(Category category, List<Outlet> activeOutlets, Rules rules) {
         return activeOutlets.stream()
-                .filter(outlet -> outlet.profile().categories().contains(category.code()))
+                .filter(outlet -> category.servedByAnyOf(outlet.profile().categories()))
                 .flatMap(outlet -> locationsOf(outlet, rules))
                 .toList();
     }
@@ -263,7 +272,9 @@ public class CityMap {
         int maxWalkMetres = layers.pace().metresIn(MAX_WALK_MINUTES, rules);
         return rules.gradedCategories().stream()
                 .map(category -> {
-                    Optional<Near> one = Optional.ofNullable(nearest.get(category.code()));
+                    Optional<Near> one = Stream.concat(Stream.of(category.code()), category.alsoServedBy().stream())
+                            .flatMap(code -> Stream.ofNullable(nearest.get(code)))
+                            .min(Comparator.comparingInt(Near::metres));
                     int limit = layers.pace().metresIn(layers.minutes().get(layers.layer(category)), rules);
                     return new CategoryReach(
                             category,

@@ -157,8 +157,20 @@ class ReachController implements ReachApi {
                 .ifPresent(nearest -> json.outletId(nearest.outlet().id())
                         .name(nearest.outlet().profile().name())
                         .secondName(nearest.outlet().profile().secondName())
+                        .servedBy(largerCategory(
+                                reached.category(), nearest.outlet().profile().categories()))
                         .point(Places.point(nearest.place())));
         return json;
+    }
+
+    /// Returns the category by which an outlet serves another; null if it has that category itself.
+    private static @Nullable String largerCategory(Category served, List<String> categories) {
+        return categories.contains(served.code())
+                ? null
+                : served.alsoServedBy().stream()
+                        .filter(categories::contains)
+                        .findFirst()
+                        .orElse(null);
     }
 
     private static @Nullable Integer minutes(Walk walk, Layers layers) {
@@ -195,10 +207,7 @@ class ReachController implements ReachApi {
         return new CategoryCoverageJson()
                 .category(category.code())
                 .minutes(layers.minutes().get(layer))
-                .outlets((int) layers.locations().get(layer).stream()
-                        .map(location -> location.outlet().id())
-                        .distinct()
-                        .count())
+                .outlets(layers.outlets(layer))
                 .reached(reached)
                 .unknown(unknown)
                 .reachedPercent(knownPeople == 0 ? 0 : Math.round(1000.0 * reached / knownPeople) / 10.0)

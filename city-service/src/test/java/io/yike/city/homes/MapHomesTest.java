@@ -77,6 +77,39 @@ class MapHomesTest {
     }
 
     @Test
+    void officesTheirAnnexesAndOtherUsesAreNoHomes(@TempDir Path folder) throws IOException {
+        map.way(Map.of("building", "yes", "office", "yes"), square(0, 60))
+                .way(UNMARKED, square(80, 30))
+                .way(UNMARKED, square(-80, 10))
+                .way(Map.of("building", "apartments"), square(-120, 30))
+                .way(UNMARKED, square(500, 30))
+                .way(Map.of("building", "apartments", "building:use", "office"), square(1_000, 10))
+                .way(Map.of("building", "house", "tourism", "hostel"), square(1_100, 10))
+                .way(Map.of("building", "yes", "industrial", "depot"), square(1_200, 10))
+                .way(Map.of("building", "warehouse", "building:use", "retail;residential"), square(1_300, 10));
+
+        assertThat(read(folder).buildings())
+                .extracting(home -> Math.round(home.centre().longitude() * 111_195))
+                .containsExactly(-80L, -120L, 500L, 1_300L);
+    }
+
+    @Test
+    void theMainAreaLeavesOutARemoteEstateButNotASecondTown() {
+        List<Coordinate> places = IntStream.rangeClosed(0, 100)
+                .mapToObj(i -> i < 100 ? at(200 * (i % 10), 200 * Math.floorDiv(i, 10)) : at(5_000, 900))
+                .toList();
+        long[] people = new long[places.size()];
+        assertThat(MainArea.find(places, people)).isEmpty();
+        Arrays.fill(people, 100);
+
+        people[100] = 1_500;
+        assertThat(MainArea.find(places, people)).hasSize(100).doesNotContain(100);
+        people[100] = 8_000;
+        assertThat(MainArea.find(places, people)).hasSize(101);
+        assertThat(MainArea.find(List.of(at(0, 0)), new long[] {1})).containsExactly(0);
+    }
+
+    @Test
     void assumesTheMedianFloorsOnceTwentyHomesStateThem(@TempDir Path folder) throws IOException {
         map.way(Map.of("building", "house"), square(-100, 10));
         for (int i = 0; i < 20; i++) {

@@ -218,6 +218,8 @@ class EuropeanFilesTest {
                 .node(Map.of("amenity", "school", "name", "Fell School (historical)"), 41.156, -8.611)
                 .node(Map.of("amenity", "pharmacy", "name", "Antiga", "disused", "yes"), 41.157, -8.611)
                 .node(Map.of("amenity", "pharmacy"), 41.155, -8.611)
+                .node(Map.of("shop", "supermarket"), 41.145, -8.611)
+                .node(Map.of("shop", "convenience", "brand", "Spar"), 41.146, -8.611)
                 .way(Map.of("leisure", "park", "name", "Covelo"), 41.16, -8.6, 41.16, -8.61, 41.17, -8.6, 41.16, -8.6)
                 .write(folder.resolve("city.osm.pbf"));
         var kinds =
@@ -227,7 +229,7 @@ class EuropeanFilesTest {
         var bounds = new CityFacts.Bounds(41.14, -8.62, 41.158, -8.6);
 
         Register register = Register.read(
-                Files.writeString(folder.resolve("map.csv"), MapRegister.write(extract, kinds, bounds)),
+                Files.writeString(folder.resolve("map.csv"), MapRegister.write(extract, kinds, code -> "A " + code, bounds)),
                 new ImportSettings(DatumChoice.assumed(Datum.GCJ02), PORTO, kinds, SETTINGS.options(), "PT"));
 
         assertThat(register.lines())
@@ -237,6 +239,8 @@ class EuropeanFilesTest {
                 .extracting(Entry::name, Entry::kind, Entry::phone)
                 .containsExactlyInAnyOrder(
                         tuple("Pão, \"Lda\"", "supermarket", "+351 222 000 000"),
+                        tuple("A supermarket", "supermarket", ""),
+                        tuple("Spar", "convenience_store", ""),
                         tuple("Municipal", "library", ""),
                         tuple("Bolhão", "transit_stop", ""),
                         tuple("Covelo", "park", ""));

@@ -31,6 +31,9 @@ record OneClickLogin(URI gateway, DemoCity city, Player player) implements HttpH
     /// The query parameter with the view on which the operator's app opens.
     private static final String VIEW = "view";
 
+    /// The query parameter with the category on which the gap map opens.
+    private static final String KIND = "kind";
+
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
@@ -74,7 +77,8 @@ record OneClickLogin(URI gateway, DemoCity city, Player player) implements HttpH
         if (orderId.matches("[0-9a-f-]{36}")) {
             page += "?view=orders&id=" + orderId;
         } else if (view.matches("[a-z]{1,20}")) {
-            page += "?view=" + view;
+            var kind = DemoSite.parameter(exchange, KIND);
+            page += "?view=" + view + (kind.matches("[a-z_]{1,40}") ? "&kind=" + kind : "");
         }
         // The cookie belongs to the host name that the browser used, so the redirect keeps that name.
         var host = String.valueOf(exchange.getRequestHeaders().getFirst("Host")).replaceAll(":\\d+$", "");

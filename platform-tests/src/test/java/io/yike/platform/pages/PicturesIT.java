@@ -116,12 +116,6 @@ class PicturesIT {
                 .resolve("/city/?view=missing&kind=convenience_store")
                 .toString());
         assertThat(city.locator(".gap-map[aria-busy=false]")).isVisible();
-        // The whole map includes a remote estate, which leaves the district small.
-        city.mouse().move(1250, 600);
-        city.mouse().down();
-        city.mouse().move(1250, 440);
-        city.mouse().up();
-        OneOrderIT.press(city, "Zoom in");
         take(city, "gap-map");
     }
 

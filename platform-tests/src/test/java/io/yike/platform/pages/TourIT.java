@@ -110,7 +110,7 @@ class TourIT {
         assertThat(Api.get(app, "/session").at("/roles/0").asString()).isEqualTo("operator");
 
         Page gaps = front.waitForPopup(ShoppingJourneyIT.link(front, "See the gap map")::click);
-        assertThat(gaps.locator(".gap-headline")).containsText("people");
+        assertThat(gaps.locator(".gap-headline")).containsText("have no convenience store");
         gaps.close();
     }
 

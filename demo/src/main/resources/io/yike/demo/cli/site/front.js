@@ -43,7 +43,7 @@ const shortTour = (path, picture, { title, means }) =>
 const hostOf = person => (hasHostNames ? `${person}.localhost` : location.hostname);
 
 const gapMapTile = () =>
-  html`<a class="card row across" target="_blank" href=${loginLink('operator', hostOf('operator'), 'view=missing')}
+  html`<a class="card row across" target="_blank" href=${loginLink('operator', hostOf('operator'), 'view=missing&kind=convenience_store')}
     >${illustration('shopfront', 'red')}<span class="grow"
       ><b>${texts.gapMap.title}</b><small>${texts.gapMap.means}</small></span
     >${icon('go')}</a
