@@ -4,7 +4,8 @@ import { test } from 'node:test';
 import { visit } from './visit.js';
 
 const load = visit();
-const { letterOf, parsePopulation, percentOf, pointsOf, toneOf } = await load('city/missing/figures.js');
+const { letterOf, parsePopulation, percentOf, pointsOf, toneOf, withDistinctNames } =
+  await load('city/missing/figures.js');
 const { roundedPeople } = await load('shared/estimate.js');
 const ESTIMATE = { isPopulationEstimated: true };
 
@@ -69,4 +70,14 @@ test('keeps homes in reach apart from the others without red and green', () => {
   assert.ok(inReach.length >= 8 && tooFar.length >= 5);
   assert.ok(Math.max(...inReach) < 0);
   assert.ok(Math.min(...tooFar) > 35);
+});
+
+test('tells places of one name apart by their side, and then by a number', () => {
+  const place = (name, lat, lng = 0) => ({ name, point: { lat, lng } });
+  const namesOf = (...places) =>
+    withDistinctNames(places, (name, side, count) => `${name} ${side} ${count}`).map(each => each.name);
+
+  assert.deepEqual(namesOf(place('Mill', 1), place('Park', 1), place('Mill', 0)), ['Mill 0 0', 'Park', 'Mill 4 0']);
+  assert.deepEqual(namesOf(place('A', 0, 5), place('A', 0, 4), place('A', 0, 0)), ['A 2 0', 'A 2 1', 'A 6 0']);
+  assert.deepEqual(namesOf(place(undefined, 0), place(undefined, 1)), [undefined, undefined]);
 });

@@ -259,7 +259,7 @@ export const steps = () => [
     paymentsSummary,
     state =>
       html`<p>${texts.paymentsMean}</p>
-        <p>${texts.scanAtDoor} <a href="?view=tariffs">${texts.tariffs}</a></p>
+        <p>${texts.scanAtDoor}${isChinese ? '' : ' '}<a href="?view=tariffs">${texts.tariffs}</a></p>
         ${state?.providers.length ? html`<p class="note ${state.payee === 'store' ? '' : 'hot'}">${texts.licence[state.payee ?? 'operator']}</p>` : nothing}
         ${inSettings('checkout.ways', 'checkout.seller', 'checkout.payee', 'wechat-pay', 'alipay', 'stripe')}
         ${copyableText(texts.tryPayment, 'yike try-payment --data DIR')}`,

@@ -27,6 +27,17 @@ class GapMapPageTest extends PageTest {
              'streetSites': [{'rank': 1, 'name': 'Rua dos Mercadores', 'point': {'lat': 41.143, 'lng': -8.614},
                               'people': 4912, 'cases': 0, 'walkBefore': 11.2, 'walkAfter': 4.8}]}""";
 
+    /// Whether the map has this many markers, all inside it, and none overlaps another or a control.
+    private static final String MARKERS_ARE_CLEAR = """
+            count => {
+              const boxes = query => [...document.querySelectorAll(query)].map(each => each.getBoundingClientRect());
+              const [tags, [map]] = [boxes('.gap-tag'), boxes('yike-map')];
+              const others = [...tags, ...boxes('.gap-filters, .gap-legend, .zoom')];
+              const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+              return tags.length === count && tags.every(tag =>
+                overlap(tag, map) && others.every(other => other === tag || !overlap(tag, other)));
+            }""";
+
     private FakeRecycling api;
 
     @BeforeEach
@@ -149,6 +160,45 @@ class GapMapPageTest extends PageTest {
                     .isEqualTo(0);
             screenshot(page, "gap-study-" + width);
         }
+    }
+
+    @Test
+    void theHeadlineWarnsOfThinDataAndOfManyPeopleLeftOut() {
+        api.stub("GET /v1/gap-summary", """
+                {'category': 'pharmacy', 'minutes': 8, 'pace': 'usual', 'bounds': %s,
+                 'people': {'near': 0, 'within': 1000, 'beyond': 5000, 'far': 20000, 'unknown': 14000},
+                 'categories': [{'category': 'pharmacy', 'minutes': 8, 'outlets': 2, 'isThin': true}]}""".formatted(BOUNDS));
+        Page page = open(390);
+
+        assertThat(page.locator(".gap-panel > :first-child"))
+                .containsText("The data is thin. Only 2 outlets are known for 40,000 people");
+        assertThat(page.locator(".gap-unknown")).containsText("14,000 people (35 %)");
+        assertThat(page.getByText("Import the register")).hasAttribute("href", Pattern.compile("tab=register"));
+        assertThat(Browsers.obstacles(page)).isEmpty();
+
+        page.getByText("Print or save one page").click();
+
+        assertThat(page.locator(".gap-sheet")).containsText("The data is thin.");
+        assertThat(page.locator(".gap-sheet")).containsText("14,000 people (35 %)");
+    }
+
+    @Test
+    void sitesOfOneStreetHaveDistinctNamesAndMarkersThatNothingCovers() {
+        api.stub("POST /v1/site-studies", STUDY.replace("'streetSites': [", """
+                'streetSites': [
+                 {'rank': 2, 'name': 'Rua Nova', 'point': {'lat': 41.16, 'lng': -8.6155}, 'people': 900},
+                 {'rank': 3, 'name': 'Rua Nova', 'point': {'lat': 41.1429, 'lng': -8.6141}, 'people': 800},"""));
+        Page page = open(390);
+
+        page.getByText("Where to open").click();
+
+        assertThat(page.locator(".gap-sites li"))
+                .containsText(new String[] {"Near Rua Nova (north)", "Near Rua Nova (south)"});
+        assertThat(button(page, "B +900 people: Rua Nova (north)")).isVisible();
+        page.waitForFunction(MARKERS_ARE_CLEAR, 3);
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        page.getByText("Print or save one page").click();
+        page.waitForFunction(MARKERS_ARE_CLEAR, 4);
     }
 
     @Test
