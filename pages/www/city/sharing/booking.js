@@ -1,5 +1,5 @@
 /// One booking's record, on which an operator refunds, corrects and adjusts it.
-import { now, requestJson, requestWithRetry } from '../../shared/api.js';
+import { ApiError, now, requestJson, requestWithRetry } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { askToCancel } from '../../shared/desk/cancellation.js';
 import { changeTime, remediesCards, remedy, textsFor } from '../../shared/desk/remedies.js';
@@ -28,6 +28,21 @@ const linkTo = id => recordLink('bookings', id);
 /** @param {Booking} booking */
 const unitsOut = booking => booking.lines.flatMap(line => line.units).filter(unit => unit.out);
 
+/** @param {Booking} booking */
+async function takeBack(booking) {
+  try {
+    return await requestWithRetry('POST', `/v1/bookings/${booking.bookingId}/take-back`, {
+      units: unitsOut(booking).map(({ unitId }) => ({ unitId, condition: 'good' })),
+    });
+  } catch (failure) {
+    // An earlier attempt may have succeeded although its response was lost.
+    /** @type {Booking} */
+    const after = await requestJson('GET', `/v1/bookings/${booking.bookingId}`);
+    if (!(failure instanceof ApiError) || isOut(after)) throw failure;
+    return after;
+  }
+}
+
 /**
  * The keeper's ordinary steps, which an operator takes when the keeper is away.
  * @param {import('../../shared/desk/remedies.js').Desk} desk
@@ -44,11 +59,7 @@ function keepersSteps(desk) {
         requestWithRetry('POST', `/v1/bookings/${id}/hand-out`, {}),
       ),
     isOut(booking) &&
-      remedy(desk, textsFor(booking).finish, textsFor(booking).finishMeans, () =>
-        requestWithRetry('POST', `/v1/bookings/${id}/take-back`, {
-          units: unitsOut(booking).map(({ unitId }) => ({ unitId, condition: 'good' })),
-        }),
-      ),
+      remedy(desk, textsFor(booking).finish, textsFor(booking).finishMeans, () => takeBack(booking)),
     isUpcoming && changeTime(desk),
     isUpcoming && {
       label: deskTexts.cancel,
