@@ -13,6 +13,7 @@ import {
   formatLongDay,
   errorMessage,
   UserError,
+  isChinese,
   sentences,
 } from '../../shared/i18n.js';
 import { inviteByLink } from '../invitations/invitations.js';

@@ -58,8 +58,7 @@ function keepersSteps(desk) {
       remedy(desk, isRevivable ? deskTexts.revive : deskTexts.start, textsFor(booking).startMeans, () =>
         requestWithRetry('POST', `/v1/bookings/${id}/hand-out`, {}),
       ),
-    isOut(booking) &&
-      remedy(desk, textsFor(booking).finish, textsFor(booking).finishMeans, () => takeBack(booking)),
+    isOut(booking) && remedy(desk, textsFor(booking).finish, textsFor(booking).finishMeans, () => takeBack(booking)),
     isUpcoming && changeTime(desk),
     isUpcoming && {
       label: deskTexts.cancel,

@@ -136,7 +136,7 @@ function spreadTags(tags, placeOf) {
     tag.element.classList.add('moved');
     const { x, y, width, height } = boxOf(tag.element);
     /** @type {(right: number, down: number) => DOMRect} */
-    const moved = (right, down) => new DOMRect(x + right - 1, y + down - 1, width + 2, height + 2);
+    const moved = (right, down) => new globalThis.DOMRect(x + right - 1, y + down - 1, width + 2, height + 2);
     tag.offset = freeOffset((right, down) => isFree(moved(right, down)));
     taken.push(moved(...tag.offset));
   }
@@ -255,7 +255,7 @@ export function spotLayer(pane, view, panBy) {
       if (!frame) return taken;
       spreadTags(tags, spot => {
         const [x, y] = view.toPixel(spot.at);
-        return new DOMRect(frame.left + x - 7, frame.top + y - 7, 14, 14);
+        return new globalThis.DOMRect(frame.left + x - 7, frame.top + y - 7, 14, 14);
       });
       place();
       const controls = [...(pane.closest('yike-map')?.querySelectorAll('.zoom') ?? [])];
