@@ -147,9 +147,10 @@ function spreadTags(tags, placeOf) {
  * @param {HTMLElement[]} elements
  * @param {DOMRect} frame the map's box
  * @param {DOMRect[]} controls
+ * @param {DOMRect[]} places the spot of each tag, which no other tag may cover
  * @returns {DOMRect[]} the tags' boxes
  */
-function widenTags(elements, frame, controls) {
+function widenTags(elements, frame, controls, places) {
   const boxes = elements.map(boxOf);
   elements.forEach((element, at) => {
     element.classList.remove('crowded');
@@ -157,7 +158,8 @@ function widenTags(elements, frame, controls) {
     if (
       box.left < frame.left ||
       box.right > frame.right ||
-      [...boxes, ...controls].some((other, own) => own !== at && overlap(box, other))
+      controls.some(control => overlap(box, control)) ||
+      [boxes, places].some(others => others.some((other, own) => own !== at && overlap(box, other)))
     )
       element.classList.add('crowded');
     else boxes[at] = box;
@@ -253,16 +255,18 @@ export function spotLayer(pane, view, panBy) {
       hideOverlapping(markers.filter(({ spot }) => spot.isOptional).map(({ element }) => element));
       const frame = tags[0] && pane.parentElement?.getBoundingClientRect();
       if (!frame) return taken;
-      spreadTags(tags, spot => {
+      const placeOf = (/** @type {Spot} */ spot) => {
         const [x, y] = view.toPixel(spot.at);
         return new globalThis.DOMRect(frame.left + x - 7, frame.top + y - 7, 14, 14);
-      });
+      };
+      spreadTags(tags, placeOf);
       place();
       const controls = [...(pane.closest('yike-map')?.querySelectorAll('.zoom') ?? [])];
       for (const { left, right, top, height } of widenTags(
         tags.map(tag => tag.element),
         frame,
         controls.map(control => control.getBoundingClientRect()),
+        tags.map(tag => placeOf(tag.spot)),
       ))
         for (let x = left + 8; x < right; x += 24)
           taken.push([x - frame.left, top + height / 2 - frame.top + HEAD_PIXELS]);

@@ -35,7 +35,7 @@ public final class HomeReader {
     /// An unmarked building of this size is part of a complex of offices if a large office building is near it.
     private static final double MIN_ANNEX_SQUARE_METRES = 400;
 
-    private static final double ANNEX_METRES = 120;
+    private static final double ANNEX_METRES = 150;
 
     private static final int MIN_HOMES_WITH_FLOORS = 20;
     private static final double DEFAULT_FLOORS = 3;
