@@ -120,7 +120,7 @@ function gapSpot(gap, summary) {
     at: gap.point,
     name: `${gap.rank}: ${nameOfPlace(gap)}, ${texts.people(people)}`,
     tag: html`<span class="gap-tag" data-gap=${gap.rank} ?data-lit=${gap.rank === litRank}
-      ><i class="gap-rank">${gap.rank}</i><span>${nameOfPlace(gap)}</span><b>${formatNumber(people)}</b></span
+      ><i class="gap-rank">${gap.rank}</i> <span>${nameOfPlace(gap)}</span> <b>${formatNumber(people)}</b></span
     >`,
     onTap: () => {
       navigate(viewLink({ gap: pointParameter(gap.point), at: '', as: '', count: '', study: '' }));
@@ -138,7 +138,7 @@ const siteSpots = study =>
     at: site.point,
     name: `${letterOf(site.rank)} ${texts.more(roundedPeople(site.people, study))}: ${nameOfPlace(site)}`,
     tag: html`<span class="gap-tag site"
-      ><i class="gap-rank">${letterOf(site.rank)}</i><b>+${formatNumber(roundedPeople(site.people, study))}</b></span
+      ><i class="gap-rank">${letterOf(site.rank)}</i> <b>+${formatNumber(roundedPeople(site.people, study))}</b></span
     >`,
     onTap: () => choose(site.point),
   }));
