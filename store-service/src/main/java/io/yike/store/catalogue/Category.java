@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A category as buyers see it. Stores enter categories as free text, so `饮料`, `drinks` and `Drinks >
 /// Juice` are merged into one of the standard categories in `categories.txt`. Any other text is a
-/// category of its own.
+/// category of its own, except a placeholder such as `无` or `N/A`.
 ///
 /// @param order its place in a shop; the stores' own categories come last
+/// @param name empty for a placeholder
 /// @param names by language; empty unless it is a standard category
 /// @param searchWords words that find all its items
 public record Category(
@@ -40,7 +42,14 @@ public record Category(
     private static final Pattern NOT_LETTERS = Pattern.compile("[^\\p{L}\\p{N}]+");
     private static final Map<String, Category> CACHE = new ConcurrentHashMap<>();
 
-    /// Returns the category of the text's top level that is more than a number.
+    /// What tills and shopkeepers write for "no category", as keys.
+    private static final Set<String> PLACEHOLDERS = Set.of("""
+            无, 暂无, 没有, 空, 未分类, 无分类, 不分类, 暂无分类, 未分组, 无类别, 未知, 未设置, 未指定, 未定义, 默认, 默认分类,
+            默认类别, 默认分组, na, none, null, nil, nan, false, undefined, unknown, unassigned, default, defaultcategory,
+            nocategory, uncategorized, uncategorised, unclassified, nd, nenhum, nenhuma, indefinido, semcategoria,
+            semfamilia, naodefinido, naoclassificado, sincategoria""".split(",\\s+"));
+
+    /// Returns the category of the text's top level that is more than a number or a placeholder.
     public static Category of(String enteredText) {
         Category cached = CACHE.get(enteredText);
         if (cached != null) {
@@ -63,6 +72,11 @@ public record Category(
         return hasLetter(name);
     }
 
+    /// Whether the text only says that the item has no category.
+    public boolean isPlaceholder() {
+        return name.isEmpty();
+    }
+
     public boolean isStandard() {
         return order < CUSTOM_ORDER;
     }
@@ -71,17 +85,26 @@ public record Category(
         return text.codePoints().anyMatch(point -> Character.isLetter(point) || Character.isEmojiPresentation(point));
     }
 
+    private static boolean isPlaceholder(String text) {
+        String key = key(text);
+        return PLACEHOLDERS.contains(key) || (!hasLetter(text) && key.chars().allMatch(digit -> digit == '0'));
+    }
+
     private static Category resolve(String enteredText) {
-        String top = LEVELS.splitAsStream(enteredText)
-                .map(String::strip)
-                .filter(Category::hasLetter)
-                .findFirst()
-                .orElse(enteredText);
+        // The slash in `N/A` separates no levels.
+        List<String> levels = isPlaceholder(enteredText)
+                ? List.of()
+                : LEVELS.splitAsStream(enteredText)
+                        .map(String::strip)
+                        .filter(level -> !isPlaceholder(level))
+                        .toList();
+        String top = levels.stream().filter(Category::hasLetter).findFirst().orElse(enteredText);
         String key = key(top);
         Category standard = Standard.BY_NAME.get(key);
+        String name = levels.isEmpty() ? "" : top;
         return standard != null
                 ? standard
-                : new Category(key.isEmpty() ? top : key, CUSTOM_ORDER, top, Map.of(), null, List.of());
+                : new Category(key.isEmpty() ? top : key, CUSTOM_ORDER, name, Map.of(), null, List.of());
     }
 
     private static String key(String name) {

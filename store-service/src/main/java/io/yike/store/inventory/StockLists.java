@@ -117,8 +117,8 @@ public class StockLists {
                         row.text("sku"),
                         row.text("name"),
                         row.findText("category")
-                                .filter(text -> !text.isBlank())
                                 .map(Category::of)
+                                .filter(category -> !category.isPlaceholder())
                                 .orElse(NONE),
                         state(row, store, rules, now),
                         row.flag("special"))))
