@@ -24,7 +24,8 @@ const LONGEST_PLAIN_NAME = 14;
 /** After a word, these make it a flavour or a shape, or name a device or a holder for the goods. */
 const CHINESE_MODIFIER = /^([风口]?味|香型|色|形|机|器|架|夹|柜|套(?![装餐])|专用|店|伴侣|模)/;
 /** What may follow the main noun: the end, a size, a pack or a colour. */
-const CHINESE_END = /^(\P{sc=Han}|$|[一二两三五十]?[大中小]?[个只条把双瓶袋盒箱包罐桶件斤支号装]+(?!\p{sc=Han})|礼盒|套装|组合|系列|[大中小]$|.色$)/u;
+const CHINESE_END =
+  /^(\P{sc=Han}|$|[一二两三五十]?[大中小]?[个只条把双瓶袋盒箱包罐桶件斤支号装]+(?!\p{sc=Han})|礼盒|套装|组合|系列|[大中小]$|.色$)/u;
 const LATIN_SIZE = /^(\d.*|x|k?g|gr|[mc]?l|lt|oz|fl|lb|ct|pk|pc|un|pack|each|large|small|medium|bag|box|loose|bunch)$/;
 const PORTUGUESE_PACK = /^((pack|caixa|cx|saco|pacote|garrafa|lata|frasco|embalagem|fatia|mini)( de)?)?$/;
 
@@ -93,7 +94,8 @@ const GRAMMARS = {
     space: ' ',
     parts: name => [name],
     counts: ({ sign, before }) =>
-      PORTUGUESE_PACK.test(withoutSizes(before)) || (sign !== '~' && !/\b(d[eao]|para|p|com|c|sem|sabor)\b/.test(before)),
+      PORTUGUESE_PACK.test(withoutSizes(before)) ||
+      (sign !== '~' && !/\b(d[eao]|para|p|com|c|sem|sabor)\b/.test(before)),
     main: found => found[0],
   },
 };
@@ -180,14 +182,16 @@ export function guesser(vocabularies, categoryWords = {}) {
   /** @param {string} category */
   function ofLanguageFile(category) {
     const [shape] =
-      Object.entries(categoryWords).find(([, words]) => words.some(word => category.toLowerCase().includes(word))) ?? [];
+      Object.entries(categoryWords).find(([, words]) => words.some(word => category.toLowerCase().includes(word))) ??
+      [];
     return pictures.find(picture => picture.split('/')[0] === shape);
   }
 
   return ({ name = '', category = '' }) => {
     // The lowest level of "Drinks > Juice" says most.
     const levels = category.split(/[>›»→/\\]/).reverse();
-    const listed = levels.flatMap(level => readers.map(each => each.inCategory(level))).find(found => found.length) ?? [];
+    const listed =
+      levels.flatMap(level => readers.map(each => each.inCategory(level))).find(found => found.length) ?? [];
     if (!name) return coloured(ofLanguageFile(category) ?? listed[0]?.picture ?? 'none', category);
     const [first] = listed;
     const ofCategory = listed.every(word => word.picture === first.picture && word.sign !== '#') ? first : undefined;

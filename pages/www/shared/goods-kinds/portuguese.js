@@ -4,17 +4,19 @@ export const grammar = 'portuguese';
 
 export const food = {
   'bottle/sky': 'água água-mineral',
-  bottle: 'bebida sumo suco néctar limonada ice-tea iced-tea chá-gelado água-de-coco água-tónica isotónico',
-  can: 'refrigerante coca-cola guaraná energético bebida-energética ?pepsi ?fanta ?sumol ?sprite ?red-bull',
-  'beer/gold': 'cerveja sidra chope ?super-bock ?sagres',
+  bottle: `bebida sumo suco néctar limonada ice-tea iced-tea chá-gelado água-de-coco água-tónica isotónico beb
+    refresco`,
+  can: `refrigerante coca-cola guaraná energético bebida-energética ?pepsi ?fanta ?sumol ?sprite ?red-bull refri
+    refrig`,
+  'beer/gold': 'cerveja sidra chope ?super-bock ?sagres cerv',
   'wine/plum': 'vinho espumante champanhe sangria garrafeira',
   'flask/red': `whisky uísque vodka gin rum aguardente cachaça licor conhaque ginja álcool bebida-alcoólica
     bebida-espirituosa`,
   carton: `leite natas creme-de-leite bebida-de-soja bebida-de-aveia bebida-vegetal bebida-láctea kefir ~laticínio
     ~lacticínio`,
-  jelly: 'iogurte gelatina pudim mousse sobremesa',
+  jelly: 'iogurte gelatina pudim mousse sobremesa iog',
   formula: 'leite-em-pó achocolatado fórmula-infantil',
-  'cheese/gold': 'queijo manteiga margarina requeijão mozzarella mussarela queijaria',
+  'cheese/gold': 'queijo manteiga margarina requeijão mozzarella mussarela queijaria qjo',
   cup: 'batido',
   'coffee/cocoa': 'café cappuccino galão descafeinado cápsula-de-café',
   'teapot/leaf': 'chá infusão tisana',
@@ -31,10 +33,10 @@ export const food = {
   'jar/gold': 'mel',
   tin: 'conserva enlatado atum sardinha-em paté leite-condensado',
   porridge: 'sopa cereais cereal papa granola muesli flocos canja caldo-verde',
-  bag: 'snack aperitivo salgadinho batata-frita batata-palha pipoca',
+  bag: 'snack aperitivo salgadinho batata-frita batata-palha pipoca salg',
   'bag/plum': 'passas uva-passa ameixa-seca tâmara',
   nuts: 'fruto-seco ~amendoim ~amêndoa ~noz ~nozes ~caju ~avelã ~pistácio ~castanha',
-  'biscuit/gold': 'bolacha biscoito wafer cookie tosta torrada',
+  'biscuit/gold': 'bolacha biscoito wafer cookie tosta torrada bisc',
   cake: 'bolo queque bolinho donut pastelaria panetone pão-de-ló bola-de-berlim',
   'tart/gold': 'tarte torta pastel-de-nata pastéis-de-nata queijada empada quiche',
   'croissant/gold': 'croissant',
@@ -43,7 +45,7 @@ export const food = {
   'sandwich/leaf': 'sandes sanduíche hambúrguer tosta-mista bifana',
   'pizza/red': 'pizza piza',
   candy: 'rebuçado bala goma pastilha chiclete chupa pirulito caramelo guloseima doces',
-  chocolate: 'chocolate bombom bombons tablete barra-de-cereais',
+  chocolate: 'chocolate bombom bombons tablete barra-de-cereais choc',
   lunch: 'refeição marmita #refeições #pequeno-almoço',
   'sausage/red': 'salsicha chouriço linguiça salame alheira morcela farinheira mortadela paio enchido #charcutaria',
   'meat/rose': `carne bife ~vaca ~porco ~novilho ~vitela ~borrego costeleta costela entrecosto lombo picanha alcatra
@@ -78,14 +80,16 @@ export const food = {
 
 export const nonFood = {
   detergent: `detergente lixívia amaciador-de-roupa amaciador-roupa amaciante água-sanitária desinfetante lava-roupa
-    lava-tudo alvejante`,
+    lava-tudo alvejante deterg amac desinf`,
   powder: 'detergente-em-pó sabão-em-pó',
   'pump/leaf': 'lava-louça detergente-loiça detergente-da-loiça detergente-de-loiça',
-  spray: 'spray limpa-vidros limpador multiusos ambientador inseticida repelente desodorizante desodorante laca',
+  spray: `spray limpa-vidros limpador multiusos ambientador inseticida repelente desodorizante desodorante laca
+    desod`,
   soap: 'sabonete sabão',
   pump: `champô shampoo xampu condicionador amaciador gel-de-banho gel-de-duche sabonete-líquido loção elixir
     álcool-gel água-micelar #higiene #cuidado-pessoal`,
-  tube: 'pasta-de-dentes pasta-dentífrica dentífrico creme-dental protetor-solar creme-de-mãos pomada coloração',
+  tube: `pasta-de-dentes pasta-dentífrica dentífrico creme-dental protetor-solar creme-de-mãos pomada coloração
+    cr-dental`,
   cream: 'hidratante creme-de-rosto creme-hidratante creme-corporal',
   toothbrush: 'escova-de-dentes escova-dental fio-dental fio-dentário',
   'lipstick/rose': 'batom #beleza #cosmética',
@@ -96,8 +100,8 @@ export const nonFood = {
   razor: 'lâmina aparelho-de-barbear máquina-de-barbear',
   mirror: 'espelho',
   tissue: 'lenço guardanapo toalhita toalhete #casa',
-  paperroll: 'papel-higiénico rolo-de-cozinha papel-de-cozinha papel-toalha',
-  'pad/rose': 'penso-higiénico absorvente tampão tampões',
+  paperroll: 'papel-higiénico rolo-de-cozinha papel-de-cozinha papel-toalha papel-hig',
+  'pad/rose': 'penso-higiénico absorvente tampão tampões absorv',
   'nappy/sky': 'fralda',
   feeder: 'biberão mamadeira chupeta #bebé',
   towel: 'toalha pano',

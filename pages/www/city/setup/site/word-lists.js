@@ -7,7 +7,7 @@ export const WORD_LISTS = {
     medicine: 'medicine, pharmacy, painkillers',
     exceptions: 'non-alcoholic*, *cooking wine',
   },
-  // By the name of the picture in shared/goods.js.
+  // By the name of the picture in shared/goods-kinds.
   category: {
     carton: 'dairy, milk, cheese',
     bread: 'bakery, bread',

@@ -132,6 +132,21 @@ class ShopPageTest extends PageTest {
         assertThat(brokenWords(phone, ".rail a")).isEqualTo("");
     }
 
+    @Test
+    void showsThePictureThatANameSuggestsUnlessTheStoreChoseOne() {
+        api.stub("GET /v1/products", """
+                {'items': [{'id': 'a', 'name': '柠檬洗衣液', 'category': '食品', 'sizes': [{'sku': 'a'}]},
+                           {'id': 'b', 'name': '牛奶饼干', 'sizes': [{'sku': 'b'}]},
+                           {'id': 'c', 'name': '牛奶糖', 'picture': 'goods/jar/red', 'sizes': [{'sku': 'c'}]},
+                           {'id': 'd', 'name': '好运来', 'sizes': [{'sku': 'd'}]}]}""");
+
+        Page phone = open("/resident/shop/", DOOR);
+
+        for (String picture : List.of("drawings.svg#detergent", "goods.svg#biscuit", "goods.svg#jar", "#tote")) {
+            assertThat(phone.locator(".ware use[href$='" + picture + "']")).hasCount(1);
+        }
+    }
+
     /// Returns the texts that take more than one line.
     private static Object brokenWords(Page page, String selector) {
         return page.locator(selector).evaluateAll("""

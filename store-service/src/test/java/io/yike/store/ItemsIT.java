@@ -97,6 +97,17 @@ class ItemsIT {
         assertThat(found("?category=unknown&sort=attention")).isEmpty();
     }
 
+    @Test
+    void countsAPlaceholderAsNoCategoryButReturnsItAsWritten() {
+        stock("a", "Glue", "无", 5);
+        stock("b", "Tape", "N/A", 5);
+
+        JsonNode page = pos.get(items + "?sort=attention").json();
+
+        assertThat(page.path("categories").findValuesAsString("id")).containsExactly("_none");
+        assertThat(page.path("items").findValuesAsString("category")).containsExactly("无", "N/A");
+    }
+
     private void stock(String sku, String name, String category, int pieces) {
         Map<String, Object> item = new HashMap<>(StoreFixtures.item(name, 300, pieces));
         item.put("category", category);
