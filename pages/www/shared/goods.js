@@ -23,11 +23,14 @@ const guessers = new Map();
 
 /**
  * Returns the function that guesses a picture. The words load on first use, so that no page waits for them.
- * @param {string} text
+ * @param {string[]} texts
  */
-function guesserFor(text) {
+function guesserFor(texts) {
   const latin = city.languages.some(code => code.startsWith('pt')) ? ['pt', 'en'] : ['en'];
-  const languages = /\p{sc=Han}/u.test(text) ? ['zh'] : latin;
+  const languagesOf = (/** @type {string} */ text) =>
+    /\p{sc=Han}/u.test(text) ? ['zh'] : /\p{L}/u.test(text) ? latin : [];
+  const languages = [...new Set(texts.flatMap(languagesOf))];
+  if (!languages.length) return () => '';
   const key = languages.join();
   if (!guessers.has(key)) {
     guessers.set(key, null);
@@ -70,7 +73,7 @@ export function itemPicture(
   }
   const [, shape, colour] = NAMED.exec(named) ?? [];
   if (shape) return illustration(shape, colour, more);
-  const guess = name || category ? guesserFor(name || category) : () => '';
+  const guess = guesserFor([name, category]);
   // An empty tile shows no picture that would be replaced, and starts the download of the drawings.
   if (!guess) return illustration('blank', 'pine', more, MORE_SPRITE);
   const guessed = guess({ name, category });

@@ -133,7 +133,7 @@ const categoryGrid = () =>
               each =>
                 html` <li>
                   <a class="quiet" href="/resident/shop/#/kind/${encodeURIComponent(each.id)}"
-                    >${itemPicture({ ...each, category: each.name })}${categoryName(each)}</a
+                    >${itemPicture({ picture: each.picture, category: each.name })}${categoryName(each)}</a
                   >
                 </li>`,
             )}

@@ -4,8 +4,8 @@ export const grammar = 'english';
 
 export const food = {
   'bottle/sky': '~water mineral-water spring-water sparkling-water still-water seltzer',
-  bottle: `drink beverage juice lemonade smoothie iced-tea ice-tea kombucha nectar cordial tonic coconut-water
-    ?gatorade ?snapple`,
+  bottle: `drink beverage juice lemonade smoothie iced-tea ice-tea kombucha nectar tonic coconut-water ?gatorade
+    ?snapple`,
   can: `soda cola coke energy-drink ginger-ale ginger-beer root-beer soft-drink ?pepsi ?sprite ?fanta ?red-bull
     ?dr-pepper ?7up`,
   'beer/gold': 'beer lager ale ipa stout pilsner cider',
@@ -16,15 +16,16 @@ export const food = {
   formula: 'infant-formula baby-formula milk-powder protein-powder',
   'cheese/gold': '~cheese ~butter ~cheddar mozzarella parmesan brie feta gouda margarine cream-cheese',
   cup: 'milkshake shake frappe frappuccino bubble-tea milk-tea iced-coffee iced-latte mojito',
-  'coffee/cocoa': 'coffee espresso latte cappuccino americano macchiato mocha flat-white hot-chocolate coffee-bean',
+  'coffee/cocoa': `coffee espresso latte cappuccino americano macchiato mocha flat-white hot-chocolate coffee-bean
+    ?nescafe ?lavazza ?nespresso`,
   'teapot/leaf': 'tea tea-bag chai ~matcha',
   ice: 'ice-cream gelato sorbet popsicle ice-lolly sundae #frozen',
   noodles: 'ramen instant-noodle cup-noodle',
   pasta: 'pasta noodle spaghetti penne macaroni fusilli tagliatelle linguine lasagne vermicelli',
   sack: '~rice flour ~oat lentil quinoa couscous semolina cornmeal starch bulgur basmati #pantry #grocery',
   pouch: '~salt ~sugar yeast baking-powder baking-soda',
-  spice: `spice seasoning black-pepper peppercorn paprika cumin oregano turmeric ~cinnamon nutmeg curry-powder
-    chili-powder bouillon stock-cube`,
+  spice: `spice seasoning black-pepper peppercorn ~cinnamon nutmeg curry-powder chili-powder bouillon stock-cube
+    ~paprika ~turmeric ~cumin ~oregano`,
   'oil/gold': 'olive-oil sunflower-oil vegetable-oil cooking-oil canola-oil sesame-oil coconut-oil',
   'flask/cocoa': 'vinegar sauce ketchup dressing syrup condiment',
   jar: `jam marmalade preserve mayonnaise mayo mustard pesto salsa pickle ~olive spread peanut-butter hummus chutney
@@ -32,7 +33,7 @@ export const food = {
   'jar/gold': '~honey',
   tin: '!canned !tinned baked-bean ~tuna sardine ~chickpea',
   porridge: 'soup porridge oatmeal cereal granola muesli cornflake broth stew',
-  bag: 'snack crisp chip popcorn pretzel nacho jerky puff ?doritos ?pringles ?cheetos',
+  bag: 'snack crisp chip popcorn pretzel nacho jerky ?doritos ?pringles ?cheetos cheese-puff',
   'bag/plum': 'raisin prune dried-fruit',
   nuts: '~nut ~peanut ~almond ~cashew ~walnut ~pistachio ~hazelnut ~pecan sunflower-seed pumpkin-seed trail-mix',
   'biscuit/gold': 'biscuit cookie cracker wafer shortbread ?oreo',
@@ -42,12 +43,12 @@ export const food = {
   'baguette/gold': 'baguette',
   bread: 'bread loaf toast bagel bun sourdough brioche pita tortilla ~bakery',
   'sandwich/leaf': 'sandwich burger hamburger cheeseburger panini',
-  'pizza/red': 'pizza',
+  'pizza/red': '~pizza',
   candy: `candy gum gummy lollipop toffee marshmallow ~caramel fudge jelly-bean licorice confectionery ?haribo
-    ?skittles`,
+    ?skittles candy-floss cotton-candy`,
   chocolate: '~chocolate chocolate-bar praline candy-bar protein-bar granola-bar cereal-bar ?snickers ?kitkat ?twix',
   dumpling: 'dumpling gyoza ravioli pierogi',
-  lunch: 'ready-meal fried-rice platter #meal #breakfast #deli',
+  lunch: 'ready-meal fried-rice platter #meal #breakfast #deli rice-bowl kebab döner shawarma falafel burrito',
   'sausage/red': 'sausage salami hot-dog chorizo pepperoni frankfurter bratwurst',
   'meat/rose': '~meat ~beef ~pork ~lamb ~veal ~steak ~mince ~bacon ~ham ~rib ~chop ~sirloin ~tenderloin',
   'poultry/orange': '~chicken ~turkey ~duck ~poultry ~drumstick chicken-breast chicken-thigh chicken-wing nugget',
@@ -114,10 +115,10 @@ export const nonFood = {
   rack: 'shelf shoe-rack',
   hanger: 'hanger',
   hook: 'hook',
-  mug: 'mug tumbler teacup coffee-cup paper-cup wine-glass',
+  mug: 'mug tumbler teacup coffee-cup paper-cup wine-glass pint-glass shot-glass',
   thermos: 'thermos vacuum-flask ~water-bottle',
   kettle: 'kettle teapot',
-  bowl: '~bowl ~plate tableware',
+  bowl: '~plate tableware mixing-bowl serving-bowl',
   cutlery: 'cutlery spoon fork chopstick spatula ladle whisk utensil',
   knife: 'knife knives peeler cutting-board chopping-board',
   kitchen: 'saucepan frying-pan skillet wok cookware #kitchen',
@@ -127,13 +128,13 @@ export const nonFood = {
   shoe: 'shoe sneaker trainer boot footwear',
   slipper: 'slipper sandal flip-flop',
   shirt: `shirt tee sweater sweatshirt hoodie jacket coat blouse cardigan jumper vest pullover pyjama pajama
-    tank-top #clothing #apparel`,
+    tank-top #clothing #apparel crewneck onesie jersey polo tank fleece`,
   trousers: 'trousers pants jeans shorts legging jogger',
   briefs: 'underwear briefs boxer panty bra',
   dress: 'dress skirt apron',
   hat: 'hat beanie baseball-cap helmet',
   glove: 'glove mitten',
-  backpack: 'backpack rucksack handbag wallet purse suitcase',
+  backpack: 'backpack rucksack handbag wallet purse suitcase duffle duffel',
   glasses: 'sunglasses reading-glasses goggles',
   ring: 'necklace bracelet earring pendant jewellery jewelry',
   bow: 'hair-clip headband scrunchie hair-tie ribbon',
@@ -196,5 +197,6 @@ export const nonFood = {
   sticker: 'sticker',
   scale: 'kitchen-scale bathroom-scale',
   warmer: 'hot-water-bottle hand-warmer',
-  none: '!vape !e-liquid !e-juice !nicotine !hookah !shisha gift-card scarf belt',
+  none: `!vape !e-liquid !e-juice !nicotine !hookah !shisha gift-card scarf belt !vaping !e-cigarette !nic-salt
+    !salt-nic !freebase fries onion-ring shipping delivery !e-liquide`,
 };

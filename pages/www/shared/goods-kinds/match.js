@@ -76,7 +76,7 @@ const GRAMMARS = {
       if ((part.match(/\p{sc=Han}/gu)?.length ?? 0) <= LONGEST_PLAIN_NAME) return found[found.length - 1];
       const nouns = found.filter(word => word.length > 1);
       const things = nouns.filter(word => !word.isFood);
-      return mostRepeated(things) ?? mostRepeated(nouns) ?? found[found.length - 1];
+      return mostRepeated(things) ?? mostRepeated(nouns) ?? found.find(word => !/^\s*\p{sc=Han}/u.test(word.after));
     },
   },
   english: {
