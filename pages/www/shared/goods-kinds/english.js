@@ -5,9 +5,9 @@ export const grammar = 'english';
 export const food = {
   'bottle/sky': '~water mineral-water spring-water sparkling-water still-water seltzer',
   bottle: `drink beverage juice lemonade smoothie iced-tea ice-tea kombucha nectar tonic coconut-water ?gatorade
-    ?snapple`,
+?snapple`,
   can: `soda cola coke energy-drink ginger-ale ginger-beer root-beer soft-drink ?pepsi ?sprite ?fanta ?red-bull
-    ?dr-pepper ?7up`,
+?dr-pepper ?7up`,
   'beer/gold': 'beer lager ale ipa stout pilsner cider',
   'wine/plum': 'wine merlot cabernet chardonnay sauvignon pinot prosecco champagne riesling malbec shiraz',
   'flask/red': 'whisky whiskey vodka gin rum brandy tequila bourbon liqueur liquor spirits cognac alcohol',
@@ -17,7 +17,7 @@ export const food = {
   'cheese/gold': '~cheese ~butter ~cheddar mozzarella parmesan brie feta gouda margarine cream-cheese',
   cup: 'milkshake shake frappe frappuccino bubble-tea milk-tea iced-coffee iced-latte mojito',
   'coffee/cocoa': `coffee espresso latte cappuccino americano macchiato mocha flat-white hot-chocolate coffee-bean
-    ?nescafe ?lavazza ?nespresso`,
+?nescafe ?lavazza ?nespresso`,
   'teapot/leaf': 'tea tea-bag chai ~matcha',
   ice: 'ice-cream gelato sorbet popsicle ice-lolly sundae #frozen',
   noodles: 'ramen instant-noodle cup-noodle',
@@ -25,11 +25,11 @@ export const food = {
   sack: '~rice flour ~oat lentil quinoa couscous semolina cornmeal starch bulgur basmati #pantry #grocery',
   pouch: '~salt ~sugar yeast baking-powder baking-soda',
   spice: `spice seasoning black-pepper peppercorn ~cinnamon nutmeg curry-powder chili-powder bouillon stock-cube
-    ~paprika ~turmeric ~cumin ~oregano`,
+~paprika ~turmeric ~cumin ~oregano`,
   'oil/gold': 'olive-oil sunflower-oil vegetable-oil cooking-oil canola-oil sesame-oil coconut-oil',
   'flask/cocoa': 'vinegar sauce ketchup dressing syrup condiment',
   jar: `jam marmalade preserve mayonnaise mayo mustard pesto salsa pickle ~olive spread peanut-butter hummus chutney
-    tahini tomato-paste sauerkraut ?nutella`,
+tahini tomato-paste sauerkraut ?nutella`,
   'jar/gold': '~honey',
   tin: '!canned !tinned baked-bean ~tuna sardine ~chickpea',
   porridge: 'soup porridge oatmeal cereal granola muesli cornflake broth stew',
@@ -45,7 +45,7 @@ export const food = {
   'sandwich/leaf': 'sandwich burger hamburger cheeseburger panini',
   'pizza/red': '~pizza',
   candy: `candy gum gummy lollipop toffee marshmallow ~caramel fudge jelly-bean licorice confectionery ?haribo
-    ?skittles candy-floss cotton-candy`,
+?skittles candy-floss cotton-candy`,
   chocolate: '~chocolate chocolate-bar praline candy-bar protein-bar granola-bar cereal-bar ?snickers ?kitkat ?twix',
   dumpling: 'dumpling gyoza ravioli pierogi',
   lunch: 'ready-meal fried-rice platter #meal #breakfast #deli rice-bowl kebab döner shawarma falafel burrito',
@@ -53,12 +53,12 @@ export const food = {
   'meat/rose': '~meat ~beef ~pork ~lamb ~veal ~steak ~mince ~bacon ~ham ~rib ~chop ~sirloin ~tenderloin',
   'poultry/orange': '~chicken ~turkey ~duck ~poultry ~drumstick chicken-breast chicken-thigh chicken-wing nugget',
   'fish/sky': `~fish ~salmon ~cod ~trout ~mackerel ~herring ~haddock ~tilapia ~seafood salmon-fillet cod-fillet
-    fish-fillet`,
+fish-fillet`,
   'shrimp/orange': '~shrimp ~prawn',
   'eggs/pine': '~egg',
   'tofu/leaf': 'tofu tempeh',
   'greens/leaf': `~vegetable ~veg salad ~lettuce ~spinach ~cabbage ~kale ~broccoli ~cauliflower ~celery ~leek
-    ~parsley ~basil ~coriander ~cilantro ~herb ~asparagus ~green-bean ~pea`,
+~parsley ~basil ~coriander ~cilantro ~herb ~asparagus ~green-bean ~pea`,
   'tomato/red': '~tomato #produce',
   'root/orange': '~carrot',
   'root/rose': '~radish ~beetroot ~beet ~turnip',
@@ -88,7 +88,7 @@ export const nonFood = {
   spray: 'spray cleaner air-freshener deodorant insecticide repellent hairspray',
   soap: 'soap',
   pump: `shampoo conditioner shower-gel body-wash hand-wash hand-soap lotion sanitizer sanitiser mouthwash serum
-    #personal-care #toiletry #hygiene`,
+#personal-care #toiletry #hygiene`,
   tube: 'toothpaste sunscreen hand-cream face-wash cleanser hair-dye ointment shaving-cream shoe-polish',
   cream: 'moisturizer moisturiser face-cream body-cream night-cream body-butter balm skincare',
   toothbrush: 'toothbrush floss',
@@ -128,7 +128,7 @@ export const nonFood = {
   shoe: 'shoe sneaker trainer boot footwear',
   slipper: 'slipper sandal flip-flop',
   shirt: `shirt tee sweater sweatshirt hoodie jacket coat blouse cardigan jumper vest pullover pyjama pajama
-    tank-top #clothing #apparel crewneck onesie jersey polo tank fleece`,
+tank-top #clothing #apparel crewneck onesie jersey polo tank fleece`,
   trousers: 'trousers pants jeans shorts legging jogger',
   briefs: 'underwear briefs boxer panty bra',
   dress: 'dress skirt apron',
@@ -188,7 +188,7 @@ export const nonFood = {
   'plant/orange': 'flowerpot planter bouquet vase fertilizer fertiliser compost potting-soil #garden #flower #plant',
   paw: '!pet !dog-food !cat-food !dog-treat !cat-treat !cat-litter !puppy !kitten !for-dog !for-cat',
   'medicine/navy': `medicine paracetamol ibuprofen aspirin painkiller vitamin multivitamin supplement bandage
-    plaster thermometer lozenge cough-syrup pharmacy #health`,
+plaster thermometer lozenge cough-syrup pharmacy #health`,
   'mask/sky': 'face-mask',
   swab: 'cotton-bud cotton-swab toothpick skewer straw',
   box: 'condom',
@@ -198,5 +198,5 @@ export const nonFood = {
   scale: 'kitchen-scale bathroom-scale',
   warmer: 'hot-water-bottle hand-warmer',
   none: `!vape !e-liquid !e-juice !nicotine !hookah !shisha gift-card scarf belt !vaping !e-cigarette !nic-salt
-    !salt-nic !freebase fries onion-ring shipping delivery !e-liquide`,
+!salt-nic !freebase fries onion-ring shipping delivery !e-liquide`,
 };

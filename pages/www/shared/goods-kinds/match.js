@@ -39,9 +39,9 @@ const latinWords = (/** @type {string} */ text) =>
       .match(/[\p{L}\p{N}]+/gu) ?? []
   ).map(word =>
     word
-      .replace(/(?<=..)ies?$/, 'y')
-      .replace(/(?<=o|ch|sh|x|ss)es$/, '')
-      .replace(/(?<=.[^s])s$/, ''),
+      .replace(/(..)ies?$/, '$1y')
+      .replace(/(o|ch|sh|x|ss)es$/, '$1')
+      .replace(/(.[^s])s$/, '$1'),
   );
 
 const withoutSizes = (/** @type {string} */ words) =>

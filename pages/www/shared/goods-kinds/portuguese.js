@@ -5,15 +5,15 @@ export const grammar = 'portuguese';
 export const food = {
   'bottle/sky': 'água água-mineral',
   bottle: `bebida sumo suco néctar limonada ice-tea iced-tea chá-gelado água-de-coco água-tónica isotónico beb
-    refresco`,
+refresco`,
   can: `refrigerante coca-cola guaraná energético bebida-energética ?pepsi ?fanta ?sumol ?sprite ?red-bull refri
-    refrig`,
+refrig`,
   'beer/gold': 'cerveja sidra chope ?super-bock ?sagres cerv',
   'wine/plum': 'vinho espumante champanhe sangria garrafeira',
   'flask/red': `whisky uísque vodka gin rum aguardente cachaça licor conhaque ginja álcool bebida-alcoólica
-    bebida-espirituosa`,
+bebida-espirituosa`,
   carton: `leite natas creme-de-leite bebida-de-soja bebida-de-aveia bebida-vegetal bebida-láctea kefir ~laticínio
-    ~lacticínio`,
+~lacticínio`,
   jelly: 'iogurte gelatina pudim mousse sobremesa iog',
   formula: 'leite-em-pó achocolatado fórmula-infantil',
   'cheese/gold': 'queijo manteiga margarina requeijão mozzarella mussarela queijaria qjo',
@@ -29,7 +29,7 @@ export const food = {
   'oil/gold': 'azeite óleo',
   'flask/cocoa': 'vinagre molho ketchup xarope',
   jar: `compota doce-de geleia marmelada maionese mostarda azeitona pickles polpa extrato-de-tomate creme-de-avelã
-    manteiga-de-amendoim pasta-de-amendoim tremoço palmito`,
+manteiga-de-amendoim pasta-de-amendoim tremoço palmito`,
   'jar/gold': 'mel',
   tin: 'conserva enlatado atum sardinha-em paté leite-condensado',
   porridge: 'sopa cereais cereal papa granola muesli flocos canja caldo-verde',
@@ -49,15 +49,15 @@ export const food = {
   lunch: 'refeição marmita #refeições #pequeno-almoço',
   'sausage/red': 'salsicha chouriço linguiça salame alheira morcela farinheira mortadela paio enchido #charcutaria',
   'meat/rose': `carne bife ~vaca ~porco ~novilho ~vitela ~borrego costeleta costela entrecosto lombo picanha alcatra
-    febra entremeada fiambre presunto bacon ~talho ~açougue`,
+febra entremeada fiambre presunto bacon ~talho ~açougue`,
   'poultry/orange': '~frango ~peru ~pato ~galinha peito-de-frango coxa asa-de-frango perna-de-frango ~aves',
   'fish/sky': `~peixe bacalhau ~salmão pescada ~sardinha dourada robalo carapau tilápia filete posta lombo-de-salmão
-    lombo-de-bacalhau ~peixaria`,
+lombo-de-bacalhau ~peixaria`,
   'shrimp/orange': 'camarão camarões gamba ~marisco',
   'eggs/pine': '~ovo',
   'tofu/leaf': 'tofu',
   'greens/leaf': `~legume ~verdura ~hortaliça ~hortícola salada ~alface ~couve ~espinafre ~brócolos ~brócolis
-    ~repolho ~agrião ~rúcula ~salsa ~coentro ~grelos ~alho-francês feijão-verde ~ervilha`,
+~repolho ~agrião ~rúcula ~salsa ~coentro ~grelos ~alho-francês feijão-verde ~ervilha`,
   'tomato/red': '~tomate #hortifruti',
   'root/orange': '~cenoura',
   'root/rose': '~beterraba ~rabanete ~nabo',
@@ -80,16 +80,16 @@ export const food = {
 
 export const nonFood = {
   detergent: `detergente lixívia amaciador-de-roupa amaciador-roupa amaciante água-sanitária desinfetante lava-roupa
-    lava-tudo alvejante deterg amac desinf`,
+lava-tudo alvejante deterg amac desinf`,
   powder: 'detergente-em-pó sabão-em-pó',
   'pump/leaf': 'lava-louça detergente-loiça detergente-da-loiça detergente-de-loiça',
   spray: `spray limpa-vidros limpador multiusos ambientador inseticida repelente desodorizante desodorante laca
-    desod`,
+desod`,
   soap: 'sabonete sabão',
   pump: `champô shampoo xampu condicionador amaciador gel-de-banho gel-de-duche sabonete-líquido loção elixir
-    álcool-gel água-micelar #higiene #cuidado-pessoal`,
+álcool-gel água-micelar #higiene #cuidado-pessoal`,
   tube: `pasta-de-dentes pasta-dentífrica dentífrico creme-dental protetor-solar creme-de-mãos pomada coloração
-    cr-dental`,
+cr-dental`,
   cream: 'hidratante creme-de-rosto creme-hidratante creme-corporal',
   toothbrush: 'escova-de-dentes escova-dental fio-dental fio-dentário',
   'lipstick/rose': 'batom #beleza #cosmética',
@@ -173,7 +173,7 @@ export const nonFood = {
   'plant/orange': 'vaso planta flores adubo substrato #jardim',
   paw: '!ração !para-cão !para-cães !para-gato !animais',
   'medicine/navy': `medicamento comprimido paracetamol ibuprofeno vitamina suplemento penso ligadura termómetro
-    farmácia água-oxigenada #saúde`,
+farmácia água-oxigenada #saúde`,
   'mask/sky': 'máscara-cirúrgica',
   swab: 'cotonete palito palhinha',
   box: 'preservativo',
