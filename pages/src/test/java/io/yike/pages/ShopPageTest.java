@@ -235,7 +235,9 @@ class ShopPageTest extends PageTest {
         Page phone = open("/resident/shop/", DOOR);
         assertThat(phone.locator(".ware")).containsText(new String[] {"2 种规格 · ¥14.00/升", "¥6.00", "已售罄"});
         assertThat(phone.locator(".ware.out .add")).hasCount(0);
-        assertThat(phone.locator(".ware use[href$='#carton']")).hasCount(3);
+        for (String shape : List.of("carton", "beer", "tofu")) {
+            assertThat(phone.locator(".ware use[href$='#" + shape + "']")).hasCount(1);
+        }
 
         press(phone, "选规格 纯牛奶");
         phone.locator("dialog .pick").last().click();
