@@ -132,6 +132,21 @@ class ShopPageTest extends PageTest {
         assertThat(brokenWords(phone, ".rail a")).isEqualTo("");
     }
 
+    @Test
+    void showsThePictureThatANameSuggestsUnlessTheStoreChoseOne() {
+        api.stub("GET /v1/products", """
+                {'items': [{'id': 'a', 'name': '柠檬洗衣液', 'category': '食品', 'sizes': [{'sku': 'a'}]},
+                           {'id': 'b', 'name': '牛奶饼干', 'sizes': [{'sku': 'b'}]},
+                           {'id': 'c', 'name': '牛奶糖', 'picture': 'goods/jar/red', 'sizes': [{'sku': 'c'}]},
+                           {'id': 'd', 'name': '好运来', 'sizes': [{'sku': 'd'}]}]}""");
+
+        Page phone = open("/resident/shop/", DOOR);
+
+        for (String picture : List.of("drawings.svg#detergent", "goods.svg#biscuit", "goods.svg#jar", "#tote")) {
+            assertThat(phone.locator(".ware use[href$='" + picture + "']")).hasCount(1);
+        }
+    }
+
     /// Returns the texts that take more than one line.
     private static Object brokenWords(Page page, String selector) {
         return page.locator(selector).evaluateAll("""
@@ -220,7 +235,9 @@ class ShopPageTest extends PageTest {
         Page phone = open("/resident/shop/", DOOR);
         assertThat(phone.locator(".ware")).containsText(new String[] {"2 种规格 · ¥14.00/升", "¥6.00", "已售罄"});
         assertThat(phone.locator(".ware.out .add")).hasCount(0);
-        assertThat(phone.locator(".ware use[href$='#carton']")).hasCount(3);
+        for (String shape : List.of("carton", "beer", "tofu")) {
+            assertThat(phone.locator(".ware use[href$='#" + shape + "']")).hasCount(1);
+        }
 
         press(phone, "选规格 纯牛奶");
         phone.locator("dialog .pick").last().click();
