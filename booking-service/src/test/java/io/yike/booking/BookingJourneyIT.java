@@ -588,6 +588,9 @@ class BookingJourneyIT {
         ApiResponse in = keeper.post(path + "/take-back", back(spare, "damaged"));
         assertThat(in.status()).as(in.body()).isEqualTo(200);
         assertThat(in.text("/state")).isEqualTo("completed");
+        assertThat(keeper.post(path + "/take-back", back(spare, "damaged")).code())
+                .as("reported again")
+                .isEqualTo("booking_ended");
         assertThat(events.await("booking.completed.v1", id).path("sequence").asInt())
                 .isEqualTo(5 + reminders(id));
         Map<String, Object> two = booking(hours(5), hours(6), drills);

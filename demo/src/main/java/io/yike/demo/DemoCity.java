@@ -74,7 +74,7 @@ public interface DemoCity extends AutoCloseable {
     /// the background. Call [#players()] first.
     ///
     /// @param providerKey the API key of the sandbox payment provider
-    /// @param line receives one line that reports the outcome
+    /// @param line receives one line that reports the outcome, and names any part that is incomplete
     void addSampleData(String providerKey, Consumer<String> line);
 
     /// Adds the vending machine and connects its maker's simulated cloud. Does nothing if it is already connected.

@@ -23,6 +23,7 @@ import io.yike.travel.Coordinate;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -56,6 +57,9 @@ public final class Players {
     private final District district;
     private final ApiClient operator;
     private final Registry registry;
+
+    /// The logins that are being created, so that a retry repeats the same requests.
+    private final Map<String, ClientCredentials> newLogins = new HashMap<>();
 
     public Players(District district, ApiClient operator, Registry registry) {
         this.district = district;
@@ -220,9 +224,11 @@ public final class Players {
     }
 
     private ClientCredentials createLogin(String name, String displayName, RoleJson role, @Nullable String party) {
-        var login = new ClientCredentials(
-                name + "-" + UUID.randomUUID().toString().substring(0, 8),
-                UUID.randomUUID().toString());
+        var login = newLogins.computeIfAbsent(
+                name,
+                _ -> new ClientCredentials(
+                        name + "-" + UUID.randomUUID().toString().substring(0, 8),
+                        UUID.randomUUID().toString()));
         var user = operator.post(
                         "/v1/users",
                         "city-" + login.clientId(),

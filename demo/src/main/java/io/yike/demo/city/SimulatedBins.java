@@ -8,7 +8,9 @@ import io.yike.contracts.recycling.model.WeighInJson;
 import io.yike.contracts.recycling.model.WeighInStateJson;
 import io.yike.demo.Bins;
 import io.yike.demo.city.SharedFacilities.Bin;
+import io.yike.demo.city.api.ApiResult;
 import io.yike.demo.city.api.ApiResult.Refused;
+import io.yike.demo.city.api.ApiResult.Success;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
@@ -74,9 +76,7 @@ public final class SimulatedBins implements Bins {
     @Override
     public Display enter(UUID binId, String code) {
         var bin = bin(binId);
-        var opening = facilities
-                .devices()
-                .post("/v1/devices/" + binId + "/openings", new EnteredCodeJson(code), BinOpeningJson.class);
+        var opening = open(bin, code);
         if (opening instanceof Refused<BinOpeningJson> refused) {
             return display(bin, refused.code(), null);
         }
@@ -91,10 +91,35 @@ public final class SimulatedBins implements Bins {
         if (opening == null) {
             return display(bin, null, null);
         }
+        var weighed = weigh(bin, opening, grams);
+        openings.remove(binId);
+        fill(bin, grams);
+        return display(bin, null, weighed);
+    }
+
+    /// Makes a simulated resident's drop-off, which leaves the door that a visitor has opened as it is.
+    ///
+    /// @return empty if the code is refused
+    public Optional<Weighed> dropOff(Bin bin, String code, int grams) {
+        if (!(open(bin, code) instanceof Success<BinOpeningJson>(var opening, var _))) {
+            return Optional.empty();
+        }
+        var weighed = weigh(bin, opening, grams);
+        fill(bin, grams);
+        return Optional.of(weighed);
+    }
+
+    private ApiResult<BinOpeningJson> open(Bin bin, String code) {
+        return facilities
+                .devices()
+                .post("/v1/devices/" + bin.deviceId() + "/openings", new EnteredCodeJson(code), BinOpeningJson.class);
+    }
+
+    private Weighed weigh(Bin bin, BinOpeningJson opening, int grams) {
         var weighIn = facilities
                 .devices()
                 .post(
-                        "/v1/devices/" + binId + "/weigh-ins",
+                        "/v1/devices/" + bin.deviceId() + "/weigh-ins",
                         "weigh-" + UUID.randomUUID(),
                         new NewWeighInJson(
                                 opening.getDropOffId(),
@@ -108,10 +133,12 @@ public final class SimulatedBins implements Bins {
                 weighIn.getCredited().getAmount(),
                 weighIn.getState() == WeighInStateJson.HELD);
         weighedByDropOff.put(opening.getDropOffId(), weighed);
-        openings.remove(binId);
+        return weighed;
+    }
+
+    private void fill(Bin bin, int grams) {
         sensors.addDropOff(bin, grams);
         sensors.report(bin);
-        return display(bin, null, weighed);
     }
 
     private Bin bin(UUID binId) {

@@ -54,8 +54,8 @@ public final class StoreTerminal implements Runnable {
     /// Whether all offers that were accepted earlier are being packed.
     private volatile boolean caughtUp;
 
-    /// Whether a visitor has taken the clerk's role.
-    private volatile boolean isTakenOver;
+    /// The orders that the simulated clerk looks at: all, until a visitor takes the role.
+    private volatile Predicate<UUID> isInCharge = _ -> true;
 
     private volatile Predicate<UUID> isVisitorsOrder = _ -> false;
 
@@ -74,9 +74,9 @@ public final class StoreTerminal implements Runnable {
         this.executor = executor;
     }
 
-    /// Stops answering and packing offers for this store.
-    void leaveToVisitor() {
-        isTakenOver = true;
+    /// Stops answering and packing offers for this store, except those of the orders with these ids.
+    void leaveAllBut(Predicate<UUID> orders) {
+        isInCharge = orders;
     }
 
     /// Stops answering and packing the orders with these ids.
@@ -84,13 +84,13 @@ public final class StoreTerminal implements Runnable {
         isVisitorsOrder = orders;
     }
 
-    /// Works until the demo city closes or a visitor takes the role. A store that accepts automatically polls its
-    /// accepted offers instead of its open ones.
+    /// Works until the demo city closes. A store that accepts automatically polls its accepted offers instead of its
+    /// open ones.
     @Override
     public void run() {
         OfferStateJson polledState = shop.autoAccept() ? OfferStateJson.ACCEPTED : OfferStateJson.OPEN;
         String etag = null;
-        while (town.waits().isActive() && !isTakenOver) {
+        while (town.waits().isActive()) {
             try {
                 if (!caughtUp) {
                     // Offers that were accepted in an earlier run, or whose processing failed, still have to be packed.
@@ -149,7 +149,7 @@ public final class StoreTerminal implements Runnable {
             return etag;
         }
         for (var offer : page.getItems()) {
-            if (!isTakenOver && offersInProgress.add(offer.getId())) {
+            if (isInCharge.test(offer.getOrderId()) && offersInProgress.add(offer.getId())) {
                 executor.execute(() -> work(offer));
             }
         }

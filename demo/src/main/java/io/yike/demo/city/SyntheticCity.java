@@ -31,7 +31,6 @@ import io.yike.local.stack.DataFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -63,6 +62,7 @@ public final class SyntheticCity implements DemoCity {
     private final ShownOrder shownOrder;
     private @Nullable FirstOrderTown firstOrderTown;
     private @Nullable Town town;
+    private volatile @Nullable Registry loadedRegistry;
     private @Nullable Workforce workforce;
     private volatile @Nullable SharedFacilities facilities;
     private @Nullable Workloads workloads;
@@ -136,6 +136,7 @@ public final class SyntheticCity implements DemoCity {
         loadTown();
         var operator = new ApiClient(connection, stack.operator());
         var registry = Registry.in(stack.demoFolder(), district.seed());
+        loadedRegistry = registry;
         new FacilitySetup(district, operator, registry, clock).setUp();
         var shared = SharedFacilities.of(district, registry, connection);
         facilities = shared;
@@ -220,7 +221,7 @@ public final class SyntheticCity implements DemoCity {
     @Override
     public boolean makeOneVisit() {
         var centre = new CommunityCentre(requireLoaded(town), shared());
-        return new SampleVisits(requireLoaded(workloads), centre, Registry.in(stack.demoFolder(), district.seed()))
+        return new SampleVisits(requireLoaded(workloads), centre, registry())
                 .makeOneVisit();
     }
 
@@ -235,8 +236,7 @@ public final class SyntheticCity implements DemoCity {
     @Override
     public List<Player> players() {
         var operator = new ApiClient(connection, stack.operator());
-        var registry = Registry.in(stack.demoFolder(), district.seed());
-        return new Players(district, operator, registry).all();
+        return new Players(district, operator, registry()).all();
     }
 
     @Override
@@ -262,7 +262,7 @@ public final class SyntheticCity implements DemoCity {
     private synchronized VisitorRoles visitor() {
         if (visitor == null) {
             visitor = new VisitorRoles(
-                    requireLoaded(workloads), crews, Registry.in(stack.demoFolder(), district.seed()), stack.gateway());
+                    requireLoaded(workloads), crews, registry(), stack.gateway());
         }
         return visitor;
     }
@@ -305,23 +305,11 @@ public final class SyntheticCity implements DemoCity {
 
     @Override
     public void addSampleData(String providerKey, Consumer<String> line) {
-        var registry = Registry.in(stack.demoFolder(), district.seed());
-        var samples = new SampleData(stack, registry, requireLoaded(workloads), visitor());
+        var samples = new SampleData(stack, registry(), requireLoaded(workloads), visitor());
         sampleData = samples;
         people.execute(() -> {
             try {
-                vendingCloud(registry);
-            } catch (ApiException failure) {
-                LOG.log(waits.isActive() ? Level.WARNING : Level.DEBUG, "the vending machine was not added", failure);
-            }
-        });
-        people.execute(() -> {
-            try {
-                line.accept("sample data added, with %,d orders in the past week".formatted(samples.add(providerKey)));
-            } catch (ApiException | IOException | SQLException failure) {
-                if (waits.isActive()) {
-                    line.accept("the sample data is incomplete: " + failure.getMessage());
-                }
+                line.accept(samples.add(providerKey, this::connectVendingMachine));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
@@ -330,18 +318,18 @@ public final class SyntheticCity implements DemoCity {
 
     @Override
     public void connectVendingMachine() {
-        vendingCloud(Registry.in(stack.demoFolder(), district.seed()));
+        vendingCloud();
     }
 
     @Override
     public Dispensed enterAtVendingMachine(String code, boolean jams) {
-        return vendingCloud(Registry.in(stack.demoFolder(), district.seed())).enter(code, jams);
+        return vendingCloud().enter(code, jams);
     }
 
-    private synchronized VendingCloud vendingCloud(Registry registry) {
+    private synchronized VendingCloud vendingCloud() {
         var cloud = vendingCloud;
         if (cloud == null) {
-            cloud = VendingCloud.connect(requireLoaded(town), registry, connection);
+            cloud = VendingCloud.connect(requireLoaded(town), registry(), connection);
             vendingCloud = cloud;
             people.execute(cloud);
         }
@@ -395,8 +383,7 @@ public final class SyntheticCity implements DemoCity {
     }
 
     public SideLoad startIndependentShops() {
-        var registry = Registry.in(stack.demoFolder(), district.seed());
-        return IndependentShopsRush.start(new IndependentShops(requireLoaded(workloads), registry));
+        return IndependentShopsRush.start(new IndependentShops(requireLoaded(workloads), registry()));
     }
 
     /// Opens a campaign, and returns when residents have competed for its vouchers and spent them.
@@ -442,6 +429,12 @@ public final class SyntheticCity implements DemoCity {
             throw new ApiException("the shared house is not open yet");
         }
         return opened;
+    }
+
+    /// All that follows the loading shares one registry, because each copy would overwrite the others' entries.
+    private Registry registry() {
+        var loaded = loadedRegistry;
+        return loaded == null ? Registry.in(stack.demoFolder(), district.seed()) : loaded;
     }
 
     private static <T> T requireLoaded(@Nullable T loaded) {

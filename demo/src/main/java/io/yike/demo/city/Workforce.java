@@ -53,7 +53,7 @@ public final class Workforce {
             var terminal = new StoreTerminal(town, id, shop, recipients, people);
             terminals.put(shop.key(), terminal);
             if (shop.equals(playersShop)) {
-                handOvers.put(Players.CLERK, terminal::leaveToVisitor);
+                handOvers.put(Players.CLERK, () -> terminal.leaveAllBut(priority.sampleOrders()::contains));
             }
             people.execute(terminal);
         });

@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// A town whose API clients all call one stub server.
-final class StubTown implements AutoCloseable {
+public final class StubTown implements AutoCloseable {
 
-    final Town town;
+    public final Town town;
     private final HttpServer server;
     private final Connection connection;
 
-    StubTown() throws IOException {
+    public StubTown() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         respond("/oauth2/token", "{\"access_token\": \"token\", \"expires_in\": 600}");
         server.start();
@@ -45,15 +45,22 @@ final class StubTown implements AutoCloseable {
                 operator);
     }
 
-    void respond(String path, String json) {
+    public void respond(String path, String json) {
         respond(path, () -> json);
     }
 
     void respond(String path, Supplier<String> json) {
+        respondWith(path, () -> new Response(200, json.get()));
+    }
+
+    public record Response(int status, String json) {}
+
+    public void respondWith(String path, Supplier<Response> responses) {
         server.createContext(path, exchange -> {
             try (exchange) {
-                byte[] body = json.get().getBytes(StandardCharsets.UTF_8);
-                exchange.sendResponseHeaders(200, 0);
+                var response = responses.get();
+                byte[] body = response.json().getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(response.status(), 0);
                 exchange.getResponseBody().write(body);
             }
         });

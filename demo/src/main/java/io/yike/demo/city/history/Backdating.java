@@ -41,21 +41,21 @@ public final class Backdating {
     }
 
     /// Moves a completed booking.
-    public void booking(UUID bookingId, Instant start, Instant end) throws SQLException {
+    public void booking(UUID bookingId, Instant start, Instant end) {
         update("booking-service", BOOKING, bookingId, start, end);
     }
 
     /// Moves a weigh-in with its drop-off.
-    public void weighIn(UUID weighInId, Instant at) throws SQLException {
+    public void weighIn(UUID weighInId, Instant at) {
         update("recycling-service", WEIGH_IN, weighInId, at);
     }
 
     /// Moves the placing of an order that waits for its round to close.
-    public void waitingOrder(UUID orderId, Instant placedAt) throws SQLException {
+    public void waitingOrder(UUID orderId, Instant placedAt) {
         update(OrderTable.ORDER, WAITING_ORDER, orderId, placedAt);
     }
 
-    private void update(String service, String sql, Object... parameters) throws SQLException {
+    private void update(String service, String sql, Object... parameters) {
         var address = stack.database(service);
         try (var connection = DriverManager.getConnection(address.jdbcUrl(), address.user(), address.password());
                 var statement = connection.prepareStatement(sql)) {
@@ -63,6 +63,8 @@ public final class Backdating {
                 statement.setString(at + 1, parameters[at].toString());
             }
             statement.executeUpdate();
+        } catch (SQLException failure) {
+            throw new IllegalStateException("backdating in " + service + " failed: " + failure.getMessage(), failure);
         }
     }
 }

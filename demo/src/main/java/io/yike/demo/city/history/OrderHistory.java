@@ -11,8 +11,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Fills the past week with copies of ended orders. A later start adds only the time since the newest copy.
 public final class OrderHistory {
@@ -40,6 +43,17 @@ public final class OrderHistory {
     private final ZoneId zone;
     private final long seed;
 
+    /// What is left to do. A retry continues it, so that no payment is made and no order is moved twice.
+    private @Nullable Work work;
+
+    private int added;
+
+    private record Copy(UUID orderId, Instant start) {}
+
+    private record Move(OrderTemplate original, Instant start) {}
+
+    private record Work(List<OrderTemplate> templates, List<Copy> copies, List<Move> moves) {}
+
     /// @param providerKey the API key of the sandbox payment provider
     /// @param zone the city's time zone
     public OrderHistory(StackAddresses stack, String providerKey, ZoneId zone, long seed) {
@@ -52,47 +66,70 @@ public final class OrderHistory {
     /// Adds the missing orders up to half an hour ago.
     ///
     /// @param originals orders that were paid by token; those that have not ended are ignored
-    /// @return the number of orders added
-    public int fill(List<UUID> originals, Instant now) throws SQLException, IOException, InterruptedException {
+    public void fill(List<UUID> originals, Instant now) throws SQLException, IOException, InterruptedException {
         try (var databases = OrderDatabases.open(stack);
                 var payments = new SandboxPayments(stack.paymentProvider(), providerKey)) {
-            var templates = new ArrayList<OrderTemplate>();
-            for (var orderId : originals) {
-                OrderTemplate.read(databases, orderId).ifPresent(templates::add);
+            var left = work == null ? plan(originals, now, databases) : work;
+            work = left;
+            while (!left.copies().isEmpty()) {
+                var batch = left.copies().subList(0, Math.min(left.copies().size(), COPIES_PER_TRANSACTION));
+                add(batch, left.templates(), databases, payments);
+                added += batch.size();
+                batch.clear();
             }
-            if (templates.isEmpty()) {
-                return 0;
+            while (!left.moves().isEmpty()) {
+                backdate(left.moves().getFirst(), databases);
+                left.moves().removeFirst();
             }
-            var until = now.minus(MAX_ORDER_DURATION);
-            var plan = OrderTimes.plan(gapStart(databases, now), until, templates.size(), zone, seed);
-            var times = plan.copies();
-            for (int first = 0; first < times.size(); first += COPIES_PER_TRANSACTION) {
-                var batch = times.subList(first, Math.min(times.size(), first + COPIES_PER_TRANSACTION));
-                add(batch, templates, databases, payments);
-            }
-            if (LocalDate.ofInstant(until, zone).equals(LocalDate.ofInstant(now, zone))) {
-                backdate(templates, plan.originals(), databases);
-            }
-            return times.size();
         }
     }
 
-    /// Spreads the originals over the day and stretches them to minutes, so that the day has no burst of orders that
-    /// took seconds. They stay within the day, because their ledger entries cannot be changed.
-    private void backdate(List<OrderTemplate> originals, List<Instant> times, OrderDatabases databases)
-            throws SQLException {
-        var random = SeededRandom.of(seed, "originals");
-        for (int at = 0; at < originals.size(); at++) {
-            var original = originals.get(at);
-            var start = times.get(at);
-            var duration = duration(original, random);
-            for (var table : OrderTable.ALL) {
-                if (table.isUpdatable()) {
-                    databases.update(table, original.orderId(), rows -> original.withTimesAt(rows, start, duration));
-                }
-            }
-            databases.commit();
+    /// The number of orders added so far.
+    public int added() {
+        return added;
+    }
+
+    private Work plan(List<UUID> originals, Instant now, OrderDatabases databases) throws SQLException {
+        var templates = new ArrayList<OrderTemplate>();
+        for (var orderId : originals) {
+            OrderTemplate.read(databases, orderId).ifPresent(templates::add);
         }
+        if (templates.stream().noneMatch(OrderTemplate::isCompleted)) {
+            throw new IllegalStateException("no delivered order is settled yet");
+        }
+        var until = now.minus(MAX_ORDER_DURATION);
+        var plan = OrderTimes.plan(gapStart(databases, now), until, templates.size(), zone, seed);
+        // A later start also adds copies to the week before, where the same second may have one already.
+        var existing = Set.copyOf(databases.query(
+                OrderTable.ORDER, "select reference from orders where starts_with(reference, ?)", REFERENCE));
+        var copies = plan.copies().stream()
+                .filter(start -> !existing.contains(reference(start)))
+                .map(start -> new Copy(OrderTemplate.idAt(start), start))
+                .collect(Collectors.toCollection(ArrayList::new));
+        var moves = new ArrayList<Move>();
+        if (LocalDate.ofInstant(until, zone).equals(LocalDate.ofInstant(now, zone))) {
+            for (int at = 0; at < templates.size(); at++) {
+                moves.add(new Move(templates.get(at), plan.originals().get(at)));
+            }
+        }
+        return new Work(templates, copies, moves);
+    }
+
+    /// Moves an original within the day and stretches it to minutes, so that the day has no burst of orders that took
+    /// seconds. It stays within the day, because its ledger entries cannot be changed.
+    private void backdate(Move move, OrderDatabases databases) throws SQLException {
+        var original = move.original();
+        var duration = duration(original, SeededRandom.of(seed, reference(move.start())));
+        for (var table : OrderTable.ALL) {
+            if (table.isUpdatable()) {
+                databases.update(table, original.orderId(), rows -> original.withTimesAt(rows, move.start(), duration));
+            }
+        }
+        databases.commit();
+    }
+
+    private static String reference(Instant start) {
+        return REFERENCE + start.getEpochSecond();
     }
 
     private Instant gapStart(OrderDatabases databases, Instant now) throws SQLException {
@@ -113,19 +150,20 @@ public final class OrderHistory {
     }
 
     private void add(
-            List<Instant> times, List<OrderTemplate> templates, OrderDatabases databases, SandboxPayments payments)
+            List<Copy> copies, List<OrderTemplate> templates, OrderDatabases databases, SandboxPayments payments)
             throws SQLException, IOException, InterruptedException {
         var rows = new LinkedHashMap<OrderTable, StringJoiner>();
         OrderTable.ALL.forEach(table -> rows.put(table, new StringJoiner(",", "[", "]")));
-        for (var start : times) {
-            var reference = REFERENCE + start.getEpochSecond();
+        for (var planned : copies) {
+            var start = planned.start();
+            var reference = reference(start);
             var random = SeededRandom.of(seed, reference);
             boolean isCompleted = !random.chance(FAILURE_PROBABILITY);
             var matchingTemplates = templates.stream()
                     .filter(each -> each.isCompleted() == isCompleted)
                     .toList();
             var template = random.oneOf(matchingTemplates.isEmpty() ? templates : matchingTemplates);
-            var orderId = OrderTemplate.idAt(start);
+            var orderId = planned.orderId();
             var identity = new OrderTemplate.Identity(
                     orderId,
                     reference,

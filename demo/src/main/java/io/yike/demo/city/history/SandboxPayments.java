@@ -28,12 +28,14 @@ final class SandboxPayments implements AutoCloseable {
         this.key = key;
     }
 
-    /// Authorises the same amount as the original, and captures or releases it likewise.
+    /// Authorises the same amount as the original, and captures or releases it likewise. Repeating it
+    /// for the same order has no second effect.
     ///
     /// @param payment the original's row of the table `payment`
     /// @return the id of the authorisation
     String repeat(JsonNode payment, UUID orderId) throws IOException, InterruptedException {
         var id = post(
+                        orderId,
                         "/authorizations",
                         Map.of(
                                 "reference",
@@ -47,20 +49,20 @@ final class SandboxPayments implements AutoCloseable {
                 .path("id")
                 .asString();
         if (payment.hasNonNull("moved")) {
-            post("/authorizations/" + id + "/captures", Map.of("amount", payment.path("moved")));
+            post(orderId, "/authorizations/" + id + "/captures", Map.of("amount", payment.path("moved")));
         } else {
-            post("/authorizations/" + id + "/void", Map.of());
+            post(orderId, "/authorizations/" + id + "/void", Map.of());
         }
         return id;
     }
 
-    private JsonNode post(String path, Map<String, Object> body) throws IOException, InterruptedException {
+    private JsonNode post(UUID orderId, String path, Map<String, Object> body) throws IOException, InterruptedException {
         var response = http.send(
                 HttpRequest.newBuilder(provider.resolve(path))
                         .timeout(TIMEOUT)
                         .header("Authorization", "Bearer " + key)
                         .header("Content-Type", "application/json")
-                        .header("Idempotency-Key", UUID.randomUUID().toString())
+                        .header("Idempotency-Key", orderId + path.substring(path.lastIndexOf('/')))
                         .POST(BodyPublishers.ofString(JSON.writeValueAsString(body)))
                         .build(),
                 BodyHandlers.ofString());

@@ -68,14 +68,17 @@ public record IndependentShops(Workloads city, Registry registry) {
     /// An open store, with the client of its till.
     public record Opened(UUID storeId, ApiClient till) {}
 
-    /// Creates what is missing, and starts the clerks. The greengrocer comes first.
+    /// Creates what is missing, and then starts the clerks, so that a retry starts none twice. The greengrocer comes
+    /// first.
     public List<Opened> open() {
-        return List.of(
-                open(shop(new Name("阿芳菜店", "Fang's Greengrocer"), Shop.Chain.GREEN_GATE, 0.001), GREENS),
-                open(shop(new Name("麦香面包房", "Wheatfield Bakery"), Shop.Chain.LANTERN, -0.001), BREADS));
+        var greengrocer = shop(new Name("阿芳菜店", "Fang's Greengrocer"), Shop.Chain.GREEN_GATE, 0.001);
+        var bakery = shop(new Name("麦香面包房", "Wheatfield Bakery"), Shop.Chain.LANTERN, -0.001);
+        create(greengrocer, GREENS);
+        create(bakery, BREADS);
+        return List.of(startClerk(greengrocer), startClerk(bakery));
     }
 
-    private Opened open(Shop shop, String goods) {
+    private void create(Shop shop, String goods) {
         var town = city.town();
         new StoreSetup(town.district(), town.operator(), registry).openShop(shop, storeId -> {
             int sku = Integer.parseInt(FIRST_SKU);
@@ -85,11 +88,14 @@ public record IndependentShops(Workloads city, Registry registry) {
                         .get();
             }
         });
+    }
+
+    private Opened startClerk(Shop shop) {
         UUID storeId = registry.getId(RegistryKeys.of(shop));
         var till = new ApiClient(city.connection(), registry.getClient(RegistryKeys.terminalOf(shop)));
         city.people()
                 .execute(new StoreTerminal(
-                        town, storeId, shop, till, city.workforce().recipients(), city.people()));
+                        city.town(), storeId, shop, till, city.workforce().recipients(), city.people()));
         return new Opened(storeId, till);
     }
 

@@ -9,23 +9,30 @@ import io.yike.contracts.booking.model.NewLineJson;
 import io.yike.contracts.booking.model.ReturnedUnitJson;
 import io.yike.demo.city.Amenities.Amenity;
 import io.yike.demo.city.CommunityCentre;
+import io.yike.demo.city.Players;
 import io.yike.demo.city.SharedFacilities;
 import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.ApiException;
+import io.yike.demo.city.api.ApiResult.Refused;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.district.People;
 import io.yike.demo.city.district.SeededRandom;
 import io.yike.demo.city.history.Backdating;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,14 +46,24 @@ public final class SampleBookings {
     private static final Duration DUE_WITHIN = Duration.ofHours(1);
     private static final Duration LEAD = Duration.ofMinutes(1);
     private static final int BOOKINGS_PER_DAY = 5;
+    private static final int LONGEST_PAST_HOURS = 3;
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final int MOST_POLLS = 120;
+    private static final Set<BookingStateJson> USED =
+            Set.of(BookingStateJson.IN_USE, BookingStateJson.OVERDUE, BookingStateJson.COMPLETED);
 
     /// A booking in the next hours.
     ///
     /// @param amenity the key of the room or tool
     /// @param inMinutes the minutes from now until the start, which is rounded up to the resource's booking step
-    private record Plan(String amenity, int inMinutes, int hours, boolean isHandedOut) {}
+    record Plan(String amenity, int inMinutes, int hours, boolean isHandedOut) {
 
-    private static final List<Plan> NEXT_HOURS = List.of(
+        Instant start(Instant now) {
+            return nextStart(CommunityCentre.amenity(amenity), now.plus(Duration.ofMinutes(inMinutes)));
+        }
+    }
+
+    static final List<Plan> NEXT_HOURS = List.of(
             new Plan("Drill", 0, 3, false),
             new Plan("Ladder", 0, 1, true),
             new Plan("Hand truck", 0, 2, true),
@@ -75,64 +92,102 @@ public final class SampleBookings {
     private final SharedFacilities facilities;
     private final CommunityCentre centre;
 
+    /// The start at which each booking of a past day was requested, by its idempotency key.
+    private final Map<String, Instant> requestedStarts = new HashMap<>();
+
+    /// When the top-up began that has not finished. Its retry sends the same requests.
+    private @Nullable Instant unfinishedTopUp;
+
     SampleBookings(Town town, SharedFacilities facilities, CommunityCentre centre) {
         this.town = town;
         this.facilities = facilities;
         this.centre = centre;
     }
 
-    /// Books the next hours, unless a room or tool is due within the hour. Skips times that are taken.
+    /// Books the next hours, unless a simulated resident's room or tool is due within the hour. Skips times that are
+    /// taken.
     synchronized void topUp() {
         centre.keepOpen();
-        var now = town.clock().instant();
-        var due = facilities
+        var now = Objects.requireNonNullElseGet(unfinishedTopUp, town.clock()::instant);
+        if (unfinishedTopUp == null && isSomethingDue(now)) {
+            return;
+        }
+        unfinishedTopUp = now;
+        for (var plan : NEXT_HOURS) {
+            book(now + "-" + NEXT_HOURS.indexOf(plan), plan.amenity(), plan.start(now), plan.hours())
+                    .filter(_ -> plan.isHandedOut())
+                    .ifPresent(this::handOut);
+        }
+        var day = LocalDate.ofInstant(now, StoreRequests.ZONE).plusDays(3);
+        book(now + "-request", REQUEST.amenity(), at(day, REQUEST), REQUEST.hours());
+        unfinishedTopUp = null;
+    }
+
+    private boolean isSomethingDue(Instant now) {
+        var visitor = Players.residentId(town.district());
+        return facilities
                 .keeper()
                 .get(
                         "/v1/bookings?state=confirmed&from=%s&until=%s".formatted(now, now.plus(DUE_WITHIN)),
                         BookingPageJson.class)
-                .get();
-        if (due.getItems().stream().allMatch(booking -> booking.getVisit() != null)) {
-            var random = SeededRandom.of(town.district().seed(), "bookings/" + now);
-            for (var plan : NEXT_HOURS) {
-                var start = nextStart(CommunityCentre.amenity(plan.amenity()), now.plusSeconds(60L * plan.inMinutes()));
-                book(plan.amenity(), start, plan.hours(), random)
-                        .filter(_ -> plan.isHandedOut())
-                        .ifPresent(this::handOut);
-            }
-            book(
-                    REQUEST.amenity(),
-                    at(LocalDate.ofInstant(now, StoreRequests.ZONE).plusDays(3), REQUEST),
-                    REQUEST.hours(),
-                    random);
-        }
+                .get()
+                .getItems()
+                .stream()
+                .anyMatch(booking -> booking.getVisit() == null && !visitor.equals(booking.getResidentId()));
     }
 
     /// Books a coming day.
     void fillComingDay(LocalDate day) {
-        var random = SeededRandom.of(town.district().seed(), "bookings/" + day);
-        for (var habit : random.sample(BOOKINGS_PER_DAY, HABITS)) {
-            book(habit.amenity(), at(day, habit), habit.hours(), random);
-        }
+        fill(day, (key, habit) -> book(key, habit.amenity(), at(day, habit), habit.hours())
+                .isPresent());
     }
 
     /// Fills a past day with bookings that are made, used and ended now, and then backdated.
-    void fillPastDay(LocalDate day, Backdating backdating) throws SQLException {
-        var random = SeededRandom.of(town.district().seed(), "bookings/" + day);
-        for (var habit : random.sample(BOOKINGS_PER_DAY, HABITS)) {
-            var start = nextStart(
-                    CommunityCentre.amenity(habit.amenity()), town.clock().instant());
-            var used = book(habit.amenity(), start, Math.min(habit.hours(), 3), random)
-                    .flatMap(this::handOut);
-            if (used.isPresent()) {
-                takeBack(facilities.keeper(), used.get());
-                var then = at(day, habit);
-                backdating.booking(
-                        used.get().getBookingId(),
-                        then,
-                        then.plus(Duration.between(
-                                used.get().getStart(), used.get().getEnd())));
+    void fillPastDay(LocalDate day, Backdating backdating) {
+        centre.keepOpen();
+        fill(day, (key, habit) -> {
+            var start = requestedStarts.computeIfAbsent(
+                    key,
+                    _ -> nextStart(
+                            CommunityCentre.amenity(habit.amenity()),
+                            town.clock().instant()));
+            int hours = Math.min(habit.hours(), LONGEST_PAST_HOURS);
+            var used = book(key, habit.amenity(), start, hours).filter(this::use);
+            var then = at(day, habit);
+            used.ifPresentOrElse(
+                    id -> backdating.booking(id, then, then.plus(Duration.ofHours(hours))),
+                    () -> requestedStarts.remove(key));
+            return used.isPresent();
+        });
+    }
+
+    /// Tries the habits in the day's order until the day has enough bookings. A visitor may have taken any room.
+    ///
+    /// @param book takes an idempotency key, and returns whether the booking was made
+    private void fill(LocalDate day, BiPredicate<String, Habit> book) {
+        int booked = 0;
+        for (var habit :
+                SeededRandom.of(town.district().seed(), "bookings/" + day).sample(HABITS.size(), HABITS)) {
+            if (booked < BOOKINGS_PER_DAY && book.test(day + "-" + HABITS.indexOf(habit), habit)) {
+                booked++;
             }
         }
+        if (booked == 0) {
+            throw new ApiException("nothing could be booked for " + day);
+        }
+    }
+
+    /// Hands a booking out and takes it back, or cancels it if that is not possible.
+    ///
+    /// @return whether it is completed
+    private boolean use(UUID bookingId) {
+        var booking = handOut(bookingId);
+        if (!USED.contains(booking.getState())) {
+            facilities.keeper().post(path(bookingId) + "/cancel", Map.of(), JsonNode.class);
+            return false;
+        }
+        takeBack(facilities.keeper(), booking);
+        return true;
     }
 
     /// The first time after that one at which a booking of the room or tool can start.
@@ -143,7 +198,7 @@ public final class SampleBookings {
 
     /// Takes everything back in good condition, and releases any deposit.
     public static void takeBack(ApiClient keeper, BookingJson booking) {
-        var path = "/v1/bookings/" + booking.getBookingId();
+        var path = path(booking.getBookingId());
         if (booking.getState() != BookingStateJson.COMPLETED) {
             var units = booking.getLines().stream()
                     .flatMap(line -> line.getUnits().stream())
@@ -152,7 +207,13 @@ public final class SampleBookings {
                     .toList();
             // A room has no units, and the client leaves empty lists out of other kinds of body.
             var report = JsonMapper.shared().createObjectNode().putPOJO("units", units);
-            keeper.post(path + "/take-back", report, JsonNode.class).get();
+            var taken = keeper.post(path + "/take-back", report, JsonNode.class);
+            // A return is refused the second time: when the client repeats it after a lost response, or when a
+            // visitor who plays the keeper was faster.
+            if (!taken.refusedWith("booking_ended")
+                    || keeper.get(path, BookingJson.class).get().getState() != BookingStateJson.COMPLETED) {
+                taken.get();
+            }
         }
         if (booking.getCharges() != null && booking.getCharges().getDeposit().getAmount() > 0) {
             keeper.post(
@@ -166,35 +227,41 @@ public final class SampleBookings {
         return day.atTime(habit.hour(), 0).atZone(StoreRequests.ZONE).toInstant();
     }
 
-    /// @return the confirmed booking; empty if its time is not free
-    private Optional<BookingJson> book(String amenity, Instant start, int hours, SeededRandom random) {
-        var resident = random.oneOf(facilities.residents());
+    /// Books and confirms a time. The same key gives the same booking, in whatever state it is by now.
+    ///
+    /// @return the booking's id; empty if its time is not free
+    private Optional<UUID> book(String key, String amenity, Instant start, int hours) {
+        var resident = SeededRandom.of(town.district().seed(), "booking/" + key).oneOf(facilities.residents());
         var from = start.atOffset(ZoneOffset.UTC);
         var booking = new NewBookingJson(from, from.plusHours(hours), List.of(new NewLineJson(centre.idOf(amenity))))
                 .residentName(People.name(SeededRandom.of(town.district().seed(), "resident/" + resident.id()))
                         .local());
-        if (resident.app().post("/v1/bookings", "sample-" + UUID.randomUUID(), booking, BookingJson.class)
-                        instanceof Success<BookingJson>(var held, var _)
-                && resident.app()
-                                .post(
-                                        "/v1/bookings/" + held.getBookingId() + "/confirm",
-                                        PAID_BY_CARD,
-                                        BookingJson.class)
-                        instanceof Success<BookingJson>(var confirmed, var _)) {
-            return Optional.of(confirmed);
+        var result = resident.app().post("/v1/bookings", "sample-" + key, booking, BookingJson.class);
+        if (result instanceof Refused<BookingJson> refused && refused.status() < 500) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        var id = result.get().getBookingId();
+        var confirmed = resident.app().post(path(id) + "/confirm", PAID_BY_CARD, BookingJson.class);
+        if (!confirmed.refusedWith("booking_ended")) {
+            confirmed.get();
+        }
+        return Optional.of(id);
     }
 
-    private Optional<BookingJson> handOut(BookingJson booking) {
-        return facilities
-                                .keeper()
-                                .post(
-                                        "/v1/bookings/" + booking.getBookingId() + "/hand-out",
-                                        Map.of(),
-                                        BookingJson.class)
-                        instanceof Success<BookingJson>(var lent, var _)
-                ? Optional.of(lent)
-                : Optional.empty();
+    /// Hands a booking out as soon as any payment is authorised, and returns it as it is then.
+    private BookingJson handOut(UUID bookingId) {
+        var keeper = facilities.keeper();
+        var path = path(bookingId);
+        var result = keeper.post(path + "/hand-out", Map.of(), BookingJson.class);
+        for (int left = MOST_POLLS;
+                left > 0 && result.refusedWith("booking_not_confirmed") && town.waits().wait(POLL);
+                left--) {
+            result = keeper.post(path + "/hand-out", Map.of(), BookingJson.class);
+        }
+        return (result instanceof Success ? result : keeper.get(path, BookingJson.class)).get();
+    }
+
+    private static String path(UUID bookingId) {
+        return "/v1/bookings/" + bookingId;
     }
 }

@@ -23,7 +23,7 @@ final class SampleBranding {
 
     private SampleBranding() {}
 
-    /// Does nothing if a visitor has already saved a branding.
+    /// Keeps a branding and documents that a visitor has already saved.
     static void add(ApiClient operator) {
         if (operator.get("/v1/branding", JsonNode.class).get().path("version").asInt() == 0) {
             var branding = Map.of(
@@ -36,7 +36,7 @@ final class SampleBranding {
                     "filingNumber",
                     "DEMO-0000");
             operator.replace("/v1/branding", "\"0\"", branding).get();
-            operator.replace("/v1/legal-documents", "\"0\"", Map.of("texts", DOCUMENTS));
         }
+        operator.replace("/v1/legal-documents", "\"0\"", Map.of("texts", DOCUMENTS));
     }
 }

@@ -10,12 +10,12 @@ import io.yike.demo.city.Pace;
 import io.yike.demo.city.Parallel;
 import io.yike.demo.city.Players;
 import io.yike.demo.city.Registry;
+import io.yike.demo.city.RegistryKeys;
 import io.yike.demo.city.SharedFacilities;
 import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.VisitorRoles;
 import io.yike.demo.city.Workforce;
-import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.BrowserSession;
 import io.yike.demo.city.district.Name;
@@ -23,15 +23,20 @@ import io.yike.demo.city.history.Backdating;
 import io.yike.demo.city.history.OrderHistory;
 import io.yike.demo.city.load.IndependentShops;
 import io.yike.demo.city.load.Workloads;
+import io.yike.demo.city.samples.SampleParts.Step;
 import io.yike.demo.city.setup.OutletRegister;
 import io.yike.demo.provider.DemoAccounts;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// Gives every role that a visitor can take something to do or see. Tests, chaos runs and benchmarks run without it.
@@ -42,7 +47,8 @@ public final class SampleData {
 
     private static final String OWN_DROP_OFFS = "sample drop-offs of the resident";
     private static final String OWN_PHONE = "sample phone of the resident";
-    private static final Duration BETWEEN_ROUND_ORDERS = Duration.ofMinutes(127);
+    private static final List<Duration> RETRY_PAUSES =
+            Stream.of(1, 5, 15, 30, 60, 60).map(Duration::ofSeconds).toList();
     private static final int PARALLELISM = 4;
     private static final Duration EXTRA_PREPARATION = Duration.ofMinutes(2);
     private static final String ENDPOINT = "Sample webhook endpoint";
@@ -66,11 +72,14 @@ public final class SampleData {
     private final VisitorRoles visitor;
     private final SampleBookings bookings;
     private final SampleDropOffs dropOffs;
-    private final SampleMarket market;
     private final SampleVisits visits;
-    private final IndependentShops specialists;
-    private final SampleRetailer retailer;
     private final Backdating backdating;
+    private final Workloads city;
+
+    /// Makes the idempotency keys of this start differ from those of the last.
+    private final String label;
+
+    private List<UUID> originalOrders = List.of();
 
     public SampleData(StackAddresses stack, Registry registry, Workloads city, VisitorRoles visitor) {
         this.visitor = visitor;
@@ -79,94 +88,132 @@ public final class SampleData {
         this.town = city.town();
         this.workforce = city.workforce();
         this.facilities = city.facilities();
-        this.bookings = new SampleBookings(town, facilities, visitor.centre());
-        this.dropOffs = new SampleDropOffs(town, facilities, visitor.bins(), city.binSensors());
-        this.market = new SampleMarket(city, registry);
-        this.visits = new SampleVisits(city, visitor.centre(), registry);
-        this.specialists = new IndependentShops(city, registry);
-        this.retailer = new SampleRetailer(city, registry, stack);
         this.backdating = new Backdating(stack);
-        city.people().execute(new SampleSensors(town, registry, stack.gateway()));
+        this.bookings = new SampleBookings(town, facilities, visitor.centre());
+        this.dropOffs = new SampleDropOffs(town, facilities, visitor.bins(), city.binSensors(), backdating);
+        this.visits = new SampleVisits(city, visitor.centre(), registry);
+        this.city = city;
+        this.label = RegistryKeys.ofRun("sample", town.clock());
     }
 
-    /// Adds the sample data: first the parts that are quick to create, then the orders.
+    /// Adds the sample data, beginning with what a visitor sees in the shop.
     ///
     /// @param providerKey the API key of the sandbox payment provider
-    /// @return the number of past orders added
-    public int add(String providerKey) throws IOException, SQLException, InterruptedException {
+    /// @param connectVendingMachine does nothing if the machine is connected already
+    /// @return a line that reports the outcome, and names each part that is incomplete
+    /// @throws InterruptedException if the city closes meanwhile
+    public String add(String providerKey, Runnable connectVendingMachine) throws InterruptedException {
         workforce.priority().slowDownForResidents();
         town.pace().setSpeedUp(Pace.SHOWING);
-        registry.once("sample branding", () -> SampleBranding.add(town.operator()));
-        registry.once("sample packing times", this::lengthenPreparation);
-        new Players(town.district(), town.operator(), registry).addSecondOperator();
-        subscribeToWebhooks();
-        registry.once("sample printer", this::connectPrinter);
-        var today = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE);
-        addOwnDropOffs(today);
-        visitor.stops().topUp();
-        dropOffs.fillBins();
-        registry.once("sample schedules", () -> SampleSchedules.add(town.operator()));
-        registry.once("sample opening hours", visitor.centre()::setUsualHours);
-        fillPastDays(today);
-        registry.once("sample prices", visitor.centre()::setPrices);
-        bookings.topUp();
-        today.plusDays(1)
-                .datesUntil(today.plusDays(DAYS + 1))
-                .forEach(day -> registry.once(dayStep(day), () -> bookings.fillComingDay(day)));
-        market.topUp();
-        new SampleFestival(town, registry).topUp();
-        addOwnPhone(providerKey);
-        visits.openFirm();
-        visits.topUp();
-        registry.once("sample projects", () -> SampleProjects.add(town, facilities));
-        registry.once("sample tools", () -> SampleTools.add(town, facilities));
-        registry.once("sample loans", () -> SampleLoans.add(town, facilities));
-        registry.once("sample mandates", this::addMandates);
-        registry.once("sample programme", this::addProgramme);
-        registry.once("sample special prices", () -> SampleSpecials.add(town));
-        specialists.open();
-        registry.once("sample stations", new SampleStations(town.district(), town.operator())::add);
-        registry.once("sample corner shops", this::addCornerShops);
-        workforce.awaitShifts();
-        var originals = new SampleOrders(town, workforce.recipients(), workforce.priority()).deliver();
-        int added = new OrderHistory(
-                        stack, providerKey, StoreRequests.ZONE, town.district().seed())
-                .fill(originals, town.clock().instant());
-        retailer.open();
-        registry.once("sample ratings", () -> SampleRatings.add(town));
-        var joinedAt =
-                today.minusDays(2).atTime(9, 0).atZone(StoreRequests.ZONE).toInstant();
-        for (var orderId : SampleRound.topUp(town)) {
-            joinedAt = joinedAt.plus(BETWEEN_ROUND_ORDERS);
-            backdating.waitingOrder(orderId, joinedAt);
-        }
-        return added;
+        var start = town.clock().instant();
+        var today = LocalDate.ofInstant(start, StoreRequests.ZONE);
+        var history = new OrderHistory(
+                stack, providerKey, StoreRequests.ZONE, town.district().seed());
+        var parts = new SampleParts(town.clock(), town.waits(), RETRY_PAUSES);
+        planShop(parts, providerKey, today, connectVendingMachine);
+        planOrders(parts, history);
+        planCollection(parts, start);
+        planCentre(parts, today);
+        planCity(parts, today);
+        return outcome(parts.run(), history.added());
     }
 
-    private void addOwnDropOffs(LocalDate today) throws SQLException {
-        if (!registry.done(OWN_DROP_OFFS)) {
-            registry.markDone(OWN_DROP_OFFS);
-            dropOffs.addFor(visitor.resident(), today, backdating);
+    static String outcome(List<SampleParts.Failure> failures, int pastOrders) {
+        if (failures.isEmpty()) {
+            return String.format(Locale.ROOT, "sample data added, with %,d orders in the past week", pastOrders);
         }
+        return failures.stream()
+                .map(failure -> failure.part() + " (" + failure.reason() + ")")
+                .collect(Collectors.joining(
+                        "; ", "the sample data is incomplete: ", ". The next start tries these parts again"));
     }
 
-    private void addOwnPhone(String providerKey) throws IOException, InterruptedException {
-        if (!registry.done(OWN_PHONE) && new SamplePhone(town, stack.paymentProvider(), providerKey).verify()) {
-            registry.markDone(OWN_PHONE);
-            registry.save();
-        }
+    private void planShop(SampleParts parts, String providerKey, LocalDate today, Runnable connectVendingMachine) {
+        var phone = new SamplePhone(town, stack.paymentProvider(), providerKey);
+        parts.add("branding", once("sample branding", () -> SampleBranding.add(town.operator())))
+                .add("special prices", once("sample special prices", () -> SampleSpecials.add(town)))
+                // Before a visitor can begin a drop-off, because a resident has only one at a time.
+                .add("recycling credit", once(OWN_DROP_OFFS, () -> dropOffs.addFor(visitor.resident(), today)))
+                // Before a visitor books a time at which the centre will be closed.
+                .add("opening hours", once("sample opening hours", visitor.centre()::setUsualHours))
+                .add("festival", () -> new SampleFestival(town, registry).topUp())
+                .add("greengrocer and bakery", new IndependentShops(city, registry)::open)
+                .add("packing times", once("sample packing times", this::lengthenPreparation))
+                .add("phone number", once(OWN_PHONE, phone::verify))
+                .add("vending machine", connectVendingMachine::run)
+                .add("group buy", new SampleRound(town, backdating)::topUp);
     }
 
-    private void fillPastDays(LocalDate today) throws SQLException {
-        visitor.centre().keepOpen();
-        for (var day = today.minusDays(DAYS); day.isBefore(today); day = day.plusDays(1)) {
-            if (!registry.done(dayStep(day))) {
-                bookings.fillPastDay(day, backdating);
-                dropOffs.fillPastDay(day, backdating);
-                registry.markDone(dayStep(day));
+    private void planOrders(SampleParts parts, OrderHistory history) {
+        var orders = new SampleOrders(town, workforce.recipients(), workforce.priority());
+        var retailer = new SampleRetailer(city, registry, stack);
+        parts.add("webhook endpoint", this::subscribeToWebhooks)
+                .add("printer", once("sample printer", this::connectPrinter))
+                .add(
+                        "past orders and ratings",
+                        workforce::awaitShifts,
+                        () -> originalOrders = orders.deliver(),
+                        () -> history.fill(originalOrders, town.clock().instant()),
+                        once("sample ratings", () -> SampleRatings.add(town)))
+                .add("retailer", retailer::create, retailer::startClerks, retailer::sell)
+                .add("meal programme", once("sample programme", this::addProgramme));
+    }
+
+    private void planCollection(SampleParts parts, Instant start) {
+        var sensors = new SampleSensors(town, registry, stack.gateway());
+        parts.add("crew's stops", visitor.stops()::fillRoute)
+                .add("full bins", () -> dropOffs.fillBins(start))
+                .add("bin schedules", once("sample schedules", () -> SampleSchedules.add(town.operator())))
+                .add("bin sensors", () -> sensors.start(city.people()));
+    }
+
+    private void planCentre(SampleParts parts, LocalDate today) {
+        var market = new SampleMarket(city, registry);
+        // The past comes before the prices, because a ledger entry cannot be backdated.
+        parts.add("past bookings and drop-offs", eachDay(today.minusDays(DAYS), this::fillPastDay))
+                .add("prices of rooms and tools", once("sample prices", visitor.centre()::setPrices))
+                .add("today's bookings", bookings::topUp)
+                .add("coming bookings", eachDay(today.plusDays(1), bookings::fillComingDay))
+                .add("flea market", market::topUp)
+                .add("care slot", once("sample care slot", market::addCareSlot))
+                .add("room with a lock", once("sample lock", market::addRoomWithLock))
+                .add("cleaning firm", visits::openFirm)
+                .add("bath at home", visits::topUp)
+                .add(
+                        "tool library",
+                        once("sample tools", () -> SampleTools.add(town, facilities)),
+                        once("sample loans", () -> SampleLoans.add(town, facilities, today)));
+    }
+
+    private void planCity(SampleParts parts, LocalDate today) {
+        var stations = new SampleStations(town.district(), town.operator());
+        parts.add("projects", once("sample projects", () -> SampleProjects.add(town, facilities, today)))
+                .add("mandates", once("sample mandates", this::addMandates))
+                .add("courier stations", once("sample stations", stations::add))
+                .add("corner shops", once("sample corner shops", this::addCornerShops))
+                .add("second operator", new Players(town.district(), town.operator(), registry)::addSecondOperator);
+    }
+
+    /// A step that is left out if an earlier start has finished it.
+    private Step once(String key, Step step) {
+        return () -> {
+            if (!registry.done(key)) {
+                step.run();
+                registry.markDone(key);
                 registry.save();
             }
-        }
+        };
+    }
+
+    private Step[] eachDay(LocalDate first, Consumer<LocalDate> fill) {
+        return first.datesUntil(first.plusDays(DAYS))
+                .map(day -> once(dayStep(day), () -> fill.accept(day)))
+                .toArray(Step[]::new);
+    }
+
+    private void fillPastDay(LocalDate day) {
+        bookings.fillPastDay(day, backdating);
+        dropOffs.fillPastDay(day);
     }
 
     private static String dayStep(LocalDate day) {
@@ -236,7 +283,7 @@ public final class SampleData {
         var created = town.platform()
                 .post(
                         "/v1/webhook-endpoints",
-                        "sample-" + UUID.randomUUID(),
+                        label,
                         new NewEndpointJson(url, EVENT_TYPES).description(ENDPOINT),
                         EndpointWithSecretJson.class)
                 .get();
@@ -261,22 +308,19 @@ public final class SampleData {
 
     /// Creates the agent's mandates. The residents consent at a counter, so the operator confirms each mandate and
     /// no verification code is sent.
-    private void addMandates() {
-        try {
-            var agent = BrowserSession.openWithRetry(stack.gateway(), registry.getClient(Players.AGENT));
-            for (var name : AGENTS_RESIDENTS) {
-                var mandateId = agent.post("/v1/mandates", Map.of("residentName", name))
-                        .path("mandateId")
-                        .asString();
-                town.operator()
-                        .post("/v1/mandates/" + mandateId + "/confirm", Map.of(), JsonNode.class)
-                        .get();
+    private void addMandates() throws IOException, InterruptedException {
+        var agent = BrowserSession.openWithRetry(stack.gateway(), registry.getClient(Players.AGENT));
+        var existing = agent.get("/v1/mandates").path("items");
+        for (var name : AGENTS_RESIDENTS) {
+            var earlier = existing.valueStream()
+                    .filter(mandate -> name.equals(mandate.path("residentName").asString("")))
+                    .findFirst();
+            var mandate =
+                    earlier.isPresent() ? earlier.get() : agent.post("/v1/mandates", Map.of("residentName", name));
+            if (mandate.path("state").asString().equals("asked")) {
+                var path = "/v1/mandates/" + mandate.path("mandateId").asString();
+                town.operator().post(path + "/confirm", Map.of(), JsonNode.class).get();
             }
-        } catch (IOException failure) {
-            throw new ApiException("the agent could not request a mandate", failure);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new ApiException("interrupted", interrupted);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.yike.demo.city.samples;
 
-import io.yike.contracts.recycling.model.DropOffJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.contracts.recycling.model.NewDropOffJson;
 import io.yike.demo.city.BinSensors;
@@ -13,11 +12,13 @@ import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.district.SeededRandom;
 import io.yike.demo.city.history.Backdating;
 import io.yike.demo.city.tours.TourResident;
-import java.sql.SQLException;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 
 /// Sample drop-offs of past days, and full bins for the simulated crew.
 final class SampleDropOffs {
@@ -29,11 +30,16 @@ final class SampleDropOffs {
     private final SharedFacilities facilities;
     private final SimulatedBins bins;
     private final BinSensors sensors;
+    private final Backdating backdating;
+
+    /// The drop-offs that the visitor's resident has begun, so that a retry continues them.
+    private final Map<MaterialJson, JsonNode> ownDropOffs = new HashMap<>();
 
     /// Clothes are left to the visitor's crew and the tour.
     private final List<Bin> otherBins;
 
-    SampleDropOffs(Town town, SharedFacilities facilities, SimulatedBins bins, BinSensors sensors) {
+    SampleDropOffs(Town town, SharedFacilities facilities, SimulatedBins bins, BinSensors sensors, Backdating backdating) {
+        this.backdating = backdating;
         this.town = town;
         this.facilities = facilities;
         this.bins = bins;
@@ -44,44 +50,46 @@ final class SampleDropOffs {
     }
 
     /// Fills some bins, which the simulated crew then takes to the plant.
-    void fillBins() {
-        var random = SeededRandom.of(
-                town.district().seed(), "full bins/" + town.clock().instant());
+    ///
+    /// @param start chooses the bins
+    void fillBins(Instant start) {
+        var random = SeededRandom.of(town.district().seed(), "full bins/" + start);
         random.sample(FULL_BINS, otherBins).forEach(sensors::fill);
     }
 
-    void fillPastDay(LocalDate day, Backdating backdating) throws SQLException {
+    /// Skips a drop-off that is refused, as at a point that a visitor has closed.
+    void fillPastDay(LocalDate day) {
         var random = SeededRandom.of(town.district().seed(), "drop-offs/" + day);
         for (var resident : random.sample(PER_DAY, facilities.residents())) {
             var bin = random.oneOf(otherBins);
+            var key = "sample-" + day + "-" + resident.id();
             var form = new NewDropOffJson(bin.pointId(), bin.material());
-            if (resident.app().post("/v1/drop-offs", "sample-" + UUID.randomUUID(), form, DropOffJson.class)
-                    instanceof Success<DropOffJson>(var dropOff, var _)) {
-                weigh(bin, String.valueOf(dropOff.getCode()), day, random, backdating);
+            if (resident.app().post("/v1/drop-offs", key, form, JsonNode.class)
+                    instanceof Success<JsonNode>(var dropOff, var _)) {
+                weigh(bin, dropOff, day, key);
             }
         }
     }
 
     /// Gives the resident that a visitor plays some credit.
-    void addFor(TourResident resident, LocalDate today, Backdating backdating) throws SQLException {
-        var random = SeededRandom.of(town.district().seed(), "own drop-offs");
+    void addFor(TourResident resident, LocalDate today) {
         var day = today.minusDays(6);
         for (var material : List.of(MaterialJson.PAPER, MaterialJson.METAL, MaterialJson.PLASTIC)) {
             var bin = bins.nearest(material);
-            var dropOff =
-                    resident.post("/v1/drop-offs", Map.of("pointId", bin.pointId(), "material", material.getValue()));
-            weigh(bin, dropOff.path("code").asString(), day, random, backdating);
+            var form = Map.of("pointId", bin.pointId(), "material", material.getValue());
+            var dropOff = ownDropOffs.computeIfAbsent(material, _ -> resident.post("/v1/drop-offs", form));
+            weigh(bin, dropOff, day, "own " + material);
             day = day.plusDays(2);
         }
     }
 
-    private void weigh(Bin bin, String code, LocalDate day, SeededRandom random, Backdating backdating)
-            throws SQLException {
-        bins.enter(bin.deviceId(), code);
-        var weighed = bins.putIn(bin.deviceId(), 100 * random.between(8, 45)).weighed();
-        if (weighed != null) {
-            var at = day.atTime(random.between(7, 20), random.between(0, 59)).atZone(StoreRequests.ZONE);
-            backdating.weighIn(weighed.weighInId(), at.toInstant());
-        }
+    /// Weighs the drop-off unless that has happened, and moves it to the day.
+    private void weigh(Bin bin, JsonNode dropOff, LocalDate day, String key) {
+        var random = SeededRandom.of(town.district().seed(), "weigh-in/" + key);
+        int grams = 100 * random.between(8, 45);
+        var at = day.atTime(random.between(7, 20), random.between(0, 59)).atZone(StoreRequests.ZONE);
+        bins.weighed(UUID.fromString(dropOff.path("dropOffId").asString()))
+                .or(() -> bins.dropOff(bin, dropOff.path("code").asString(""), grams))
+                .ifPresent(weighed -> backdating.weighIn(weighed.weighInId(), at.toInstant()));
     }
 }

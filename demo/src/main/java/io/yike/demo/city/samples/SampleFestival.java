@@ -45,7 +45,7 @@ final class SampleFestival {
     void topUp() {
         if (registry.id(FESTIVAL).isEmpty()) {
             var created =
-                    town.operator().post("/v1/facilities", "sample-" + UUID.randomUUID(), form(), FacilityJson.class);
+                    town.operator().post("/v1/facilities", "sample-festival-" + today, form(), FacilityJson.class);
             registry.put(FESTIVAL, created.get().getFacilityId());
             registry.save();
         }

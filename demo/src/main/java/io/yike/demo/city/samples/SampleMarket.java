@@ -36,11 +36,13 @@ import io.yike.demo.city.district.SeededRandom;
 import io.yike.demo.city.load.Workloads;
 import io.yike.demo.city.setup.Clients;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -53,13 +55,14 @@ final class SampleMarket {
     private static final String KEEPER = "Keepers of the flea market";
     private static final Name NAME = new Name("河畔跳蚤市场", "Riverside Flea Market");
     private static final int STALL_COUNT = 8;
+    private static final LocalTime CLOSES = LocalTime.of(14, 0);
 
-    /// The signs of the booked stalls. The last booking still awaits the keeper's approval.
+    /// The signs of the booked stalls. The first booking still awaits the keeper's approval.
     private static final List<String> SIGNS = List.of(
+            new Name("唱片", "Records").local(),
             new Name("绘本", "Books").local(),
             new Name("果酱", "Jam").local(),
-            new Name("多肉", "Plants").local(),
-            new Name("唱片", "Records").local());
+            new Name("多肉", "Plants").local());
 
     private final Town town;
     private final SharedFacilities facilities;
@@ -75,28 +78,33 @@ final class SampleMarket {
         this.operator = town.operator();
     }
 
-    /// Creates the sample market, care slot and room if they are missing. Updates the market dates at each start,
-    /// so that there is always a market within a week.
+    /// Creates the market if it is missing. Updates its dates at each start, so that there is always a market within
+    /// a week.
     void topUp() {
         registry.once("sample market", this::addMarket);
-        registry.once("sample care slot", this::addCareSlot);
-        registry.once("sample lock", this::addRoomWithLock);
         var id = registry.getId(MARKET);
         operator.replace("/v1/facilities/" + id, form()).get();
         operator.get("/v1/markets?facilityId=" + id, MarketListJson.class).get().getItems().stream()
                 .flatMap(market -> market.getDates().stream())
                 .filter(date -> !date.getBookable().isEmpty())
                 .findFirst()
-                .filter(date -> date.getSigns().isEmpty())
+                .filter(date -> !date.getSigns().contains(SIGNS.getLast()))
                 .ifPresent(this::bookStalls);
     }
 
-    private NewFacilityJson form() {
-        var saturday = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE)
+    /// The first Saturday whose market has not ended.
+    static LocalDate nextDate(Instant now) {
+        var local = LocalDateTime.ofInstant(now, StoreRequests.ZONE);
+        return local.toLocalDate()
+                .plusDays(local.toLocalTime().isBefore(CLOSES) ? 0 : 1)
                 .with(TemporalAdjusters.nextOrSame(DayOfWeek.SATURDAY));
+    }
+
+    private NewFacilityJson form() {
+        var saturday = nextDate(town.clock().instant());
         var dates = Stream.of(0, 1, 5)
                 .map(weeks ->
-                        new SpecialDayJson(saturday.plusWeeks(weeks), List.of(new DayOpeningJson("09:00", "14:00"))))
+                        new SpecialDayJson(saturday.plusWeeks(weeks), List.of(new DayOpeningJson("09:00", CLOSES.toString()))))
                 .toList();
         var centre = town.district().streets().centre();
         return new NewFacilityJson(
@@ -111,7 +119,7 @@ final class SampleMarket {
 
     private void addMarket() {
         if (registry.id(MARKET).isEmpty()) {
-            var created = operator.post("/v1/facilities", "sample-" + UUID.randomUUID(), form(), FacilityJson.class);
+            var created = operator.post("/v1/facilities", key("facility " + nextDate(town.clock().instant())), form(), FacilityJson.class);
             registry.put(MARKET, created.get().getFacilityId());
             registry.save();
         }
@@ -146,7 +154,7 @@ final class SampleMarket {
 
     /// Creates a care slot for members of the facility. One resident is a member, and another has requested
     /// membership.
-    private void addCareSlot() {
+    void addCareSlot() {
         var house = "/v1/facilities/" + facilities.houseId();
         var rules = new RulesJson(15, 60, 60).groups(List.of("elderly")).perWeek(1);
         var bath = new NewResourceJson(ResourceKindJson.ROOM, "助浴", rules)
@@ -168,7 +176,7 @@ final class SampleMarket {
                 .get();
     }
 
-    private void addRoomWithLock() {
+    void addRoomWithLock() {
         var room = new NewResourceJson(ResourceKindJson.ROOM, "自助琴房", new RulesJson(15, 30, 120))
                 .secondName("Self-service music room")
                 .details("装有智能门锁，可在预约页面开锁。")
@@ -187,11 +195,12 @@ final class SampleMarket {
             var booking = new NewBookingJson(date.getStart(), date.getEnd(), List.of(stall))
                     .residentName(nameOf(resident))
                     .sign(SIGNS.get(at));
-            if (resident.app().post("/v1/bookings", "sample-" + UUID.randomUUID(), booking, BookingJson.class)
-                    instanceof Success<BookingJson>(var held, var _)) {
+            var key = key(date.getDate() + " sign " + at);
+            if (!date.getSigns().contains(SIGNS.get(at))
+                    && resident.app().post("/v1/bookings", key, booking, BookingJson.class) instanceof Success<BookingJson>(var held, var _)) {
                 var path = "/v1/bookings/" + held.getBookingId();
                 resident.app().post(path + "/confirm", Map.of(), BookingJson.class);
-                if (at < SIGNS.size() - 1) {
+                if (at > 0) {
                     keeper.post(path + "/approve", Map.of(), BookingJson.class);
                 }
             }

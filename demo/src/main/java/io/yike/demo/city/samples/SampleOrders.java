@@ -16,6 +16,8 @@ import io.yike.demo.city.Recipients;
 import io.yike.demo.city.RegistryKeys;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.VisitorPriority;
+import io.yike.demo.city.api.ApiException;
+import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.district.Household;
 import io.yike.demo.city.district.Item.Shelf;
 import io.yike.demo.city.district.Name;
@@ -36,6 +38,9 @@ final class SampleOrders {
     private static final int ORDERS_AT_OTHER_SHOPS = 26;
     private static final int HOMES = 8;
 
+    /// Fewer completed orders would give most stores no past.
+    private static final int FEWEST_COMPLETED = 16;
+
     /// The distance from a shop to its buyers, which is within every shop's delivery area.
     private static final double TYPICAL_METRES = 480;
 
@@ -51,18 +56,19 @@ final class SampleOrders {
     private final Town town;
     private final Recipients recipients;
     private final VisitorPriority priority;
-    private final String label;
-    private final SeededRandom random;
+
+    /// The prefix of the orders' idempotency keys. A retry keeps it, and so waits for the same orders.
+    private String label;
 
     SampleOrders(Town town, Recipients recipients, VisitorPriority priority) {
         this.priority = priority;
         this.town = town;
         this.recipients = recipients;
         this.label = RegistryKeys.ofRun("sample", town.clock());
-        this.random = SeededRandom.of(town.district().seed(), "sample orders");
     }
 
-    /// Places the orders and waits for their end. One is cancelled, and one gets a refund claim.
+    /// Places the orders and waits for their end. One is cancelled, and one gets a refund claim. An order that is
+    /// refused or fails is left out, because a visitor may have closed its shop or bought the last item.
     ///
     /// @return the ids of all but the claimed one
     List<UUID> deliver() {
@@ -74,6 +80,7 @@ final class SampleOrders {
     }
 
     private List<UUID> placeAndAwait() {
+        var random = SeededRandom.of(town.district().seed(), "sample orders");
         var shops = new ArrayList<Shop>();
         for (int number = 0; number < ORDERS_AT_FEATURED_SHOP; number++) {
             shops.add(Players.shop(town.district()));
@@ -82,28 +89,36 @@ final class SampleOrders {
                 ORDERS_AT_OTHER_SHOPS,
                 town.district().shops().stream().filter(Shop::neverCloses).toList()));
         var orderIds = new ArrayList<UUID>();
-        for (var shop : shops) {
-            orderIds.add(place(shop, orderIds.size()));
+        for (int number = 0; number < shops.size(); number++) {
+            place(shops.get(number), number, random).ifPresent(orderIds::add);
             town.waits().wait(ORDER_INTERVAL);
         }
-        var cancelled = place(shops.getLast(), orderIds.size());
-        town.waits().wait(POLL);
-        town.platform()
-                .post(
-                        "/v1/orders/" + cancelled + "/cancel",
-                        label + "-cancel",
-                        new CancelRequestJson(CancelReasonJson.CHANGED_MIND),
-                        JsonNode.class);
+        var cancelled = place(shops.getLast(), shops.size(), random);
+        cancelled.ifPresent(this::cancel);
         var completed = awaitEnd(orderIds);
-        if (!completed.isEmpty()) {
-            claimRefund(completed.getLast());
-            orderIds.remove(completed.getLast());
+        if (completed.size() < FEWEST_COMPLETED) {
+            if (orderIds.stream().allMatch(orderId -> read(orderId).getEndedAt() != null)) {
+                label = RegistryKeys.ofRun("sample", town.clock());
+            }
+            throw new ApiException("only " + completed.size() + " of " + shops.size() + " orders were delivered");
         }
-        orderIds.add(cancelled);
+        claimRefund(completed.getLast());
+        orderIds.remove(completed.getLast());
+        cancelled.ifPresent(orderIds::add);
         return orderIds;
     }
 
-    private UUID place(Shop shop, int number) {
+    private void cancel(UUID orderId) {
+        town.waits().wait(POLL);
+        town.platform()
+                .post(
+                        "/v1/orders/" + orderId + "/cancel",
+                        label + "-cancel",
+                        new CancelRequestJson(CancelReasonJson.CHANGED_MIND),
+                        JsonNode.class);
+    }
+
+    private Optional<UUID> place(Shop shop, int number, SeededRandom random) {
         var goods = shop.stock().stream()
                 .map(Shop.Stocked::item)
                 .filter(item -> !item.scarce() && item.shelf() != Shelf.ALCOHOL)
@@ -111,7 +126,7 @@ final class SampleOrders {
         var planned = new PlannedOrder(
                 "%s-%05d".formatted(label, number),
                 new Fulfilment.AsSoonAsPossible(),
-                householdNear(shop),
+                householdNear(shop, random),
                 random.sample(random.between(2, 5), goods).stream()
                         .map(item -> new Line(item, random.between(1, 2), true))
                         .toList(),
@@ -121,16 +136,16 @@ final class SampleOrders {
                 Optional.empty());
         var form = OrderRequests.order(planned, town::storeId, town.clock().instant())
                 .onlyStoreId(town.storeId(shop));
-        var orderId = town.platform()
-                .post("/v1/orders", planned.reference(), form, OrderJson.class)
-                .get()
-                .getOrderId();
-        recipients.expect(orderId);
-        priority.sampleOrders().add(orderId);
-        return orderId;
+        if (!(town.platform().post("/v1/orders", planned.reference(), form, OrderJson.class)
+                instanceof Success<OrderJson>(var order, var _))) {
+            return Optional.empty();
+        }
+        recipients.expect(order.getOrderId());
+        priority.sampleOrders().add(order.getOrderId());
+        return Optional.of(order.getOrderId());
     }
 
-    private Household householdNear(Shop shop) {
+    private Household householdNear(Shop shop, SeededRandom random) {
         return random.oneOf(town.district().households().stream()
                 .sorted(Comparator.comparingDouble(home ->
                         Math.abs(home.address().point().metresTo(shop.address().point()) - TYPICAL_METRES)))

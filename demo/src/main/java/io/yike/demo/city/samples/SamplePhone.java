@@ -2,7 +2,7 @@ package io.yike.demo.city.samples;
 
 import io.yike.demo.city.Players;
 import io.yike.demo.city.Town;
-import io.yike.demo.city.api.ApiResult.Success;
+import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.tours.TourResident;
 import java.io.IOException;
 import java.net.URI;
@@ -27,23 +27,24 @@ record SamplePhone(Town town, URI provider, String key) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final int MOST_POLLS = 20;
 
-    /// Returns false if no code came, or another account has the number.
-    boolean verify() throws IOException, InterruptedException {
+    /// Leaves the number to another account that has it already.
+    void verify() throws IOException, InterruptedException {
         int earlier = codes().size();
         var request = Map.of("purpose", "contact", "contact", Map.of("phone", TourResident.PHONE));
-        if (!(town.operator().post("/v1/codes", request, JsonNode.class)
-                instanceof Success<JsonNode>(var sent, var _))) {
-            return false;
-        }
+        var sent = town.operator().post("/v1/codes", request, JsonNode.class).get();
         for (int poll = 0; poll < MOST_POLLS && town.waits().wait(POLL_INTERVAL); poll++) {
             var codes = codes();
             if (codes.size() > earlier) {
                 var proof = Map.of("codeId", sent.path("codeId").asString(), "code", codes.getLast());
                 var path = "/v1/residents/" + Players.residentId(town.district()) + "/contacts";
-                return town.operator().put(path, proof, JsonNode.class) instanceof Success;
+                var saved = town.operator().put(path, proof, JsonNode.class);
+                if (!saved.refusedWith("contact_taken")) {
+                    saved.get();
+                }
+                return;
             }
         }
-        return false;
+        throw new ApiException("no verification code came");
     }
 
     private List<String> codes() throws IOException, InterruptedException {

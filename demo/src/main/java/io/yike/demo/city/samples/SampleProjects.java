@@ -3,13 +3,13 @@ package io.yike.demo.city.samples;
 import io.yike.contracts.city.model.NewNeedJson;
 import io.yike.contracts.city.model.NewWishJson;
 import io.yike.contracts.city.model.ProjectJson;
+import io.yike.contracts.city.model.ProjectStateJson;
 import io.yike.contracts.city.model.ProjectStepJson;
 import io.yike.contracts.city.model.SpaceJson;
 import io.yike.contracts.city.model.SpaceListJson;
 import io.yike.contracts.city.model.WishJson;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.demo.city.SharedFacilities;
-import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.district.Name;
 import io.yike.demo.city.setup.CityOfficeSetup;
@@ -47,16 +47,18 @@ final class SampleProjects {
 
     private SampleProjects() {}
 
-    static void add(Town town, SharedFacilities facilities) {
+    static void add(Town town, SharedFacilities facilities, LocalDate today) {
         var spaces = town.operator().get("/v1/spaces", SpaceListJson.class).get().getItems().stream()
                 .filter(space -> !CityOfficeSetup.isKiosk(space.getName()))
                 .toList();
-        for (int at = 0; at < Math.min(PLANS.size(), spaces.size()); at++) {
-            add(PLANS.get(at), spaces.get(at), town, facilities);
+        // The list is newest first. The oldest stay the same when a visitor adds a space.
+        spaces = spaces.subList(Math.max(0, spaces.size() - PLANS.size()), spaces.size());
+        for (int at = 0; at < spaces.size(); at++) {
+            add(PLANS.get(at), spaces.get(at), town, facilities, today);
         }
     }
 
-    private static void add(Plan plan, SpaceJson space, Town town, SharedFacilities facilities) {
+    private static void add(Plan plan, SpaceJson space, Town town, SharedFacilities facilities, LocalDate today) {
         var key = "sample-project-" + plan.category();
         var point = new GeoPointJson(space.getPoint().getLat(), space.getPoint().getLng());
         var wish = new NewWishJson(plan.category(), plan.wish(), point);
@@ -76,11 +78,14 @@ final class SampleProjects {
                                 .wishId(wishId),
                         ProjectJson.class)
                 .get();
-        if (plan.dueInDays() > 0) {
-            var today = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE);
+        var path = "/v1/projects/" + need.getProjectId();
+        // An earlier try may have taken the need up, and a visitor may have decided on it or used the space.
+        if (plan.dueInDays() > 0
+                && space.getProjectId() == null
+                && town.operator().get(path, ProjectJson.class).get().getState() == ProjectStateJson.NEED) {
             town.operator()
                     .post(
-                            "/v1/projects/" + need.getProjectId() + "/steps",
+                            path + "/steps",
                             new ProjectStepJson(ProjectStepJson.StepEnum.TAKE_UP)
                                     .spaceId(space.getSpaceId())
                                     .owner(plan.owner())

@@ -11,7 +11,6 @@ import io.yike.demo.city.Players;
 import io.yike.demo.city.Registry;
 import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.StoreTerminal;
-import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Shop;
@@ -54,38 +53,27 @@ record SampleRetailer(Workloads city, Registry registry, StackAddresses stack) {
             003,df-rice,,,,,200
             """;
 
-    /// Creates what is missing, and starts the clerks.
-    void open() throws IOException {
-        Town town = city.town();
+    /// Creates what is missing.
+    void create() throws IOException {
         registry.once("sample retailer", this::register);
         UUID id = registry.getId(KEY);
-        Clients.load(town.operator(), registry, name -> "sample-" + id)
+        Clients.load(city.town().operator(), registry, name -> "sample-" + id)
                 .ensureClient(
                         KEY, id, List.of(RoleJson.PLATFORM, RoleJson.CHAIN), List.of("platform:" + id, "chain:" + id));
-        var app = new ApiClient(city.connection(), registry.getClient(KEY));
         for (int number = 1; number <= BRANCHES.size(); number++) {
             Shop shop = shop(number);
             String reference = "00" + number;
             registry.once("sample branch " + reference, () -> register(shop, reference));
-            city.people()
-                    .execute(new StoreTerminal(
-                            town,
-                            registry.getId(shop.key()),
-                            shop,
-                            app,
-                            city.workforce().recipients(),
-                            city.people()));
         }
         registry.once(
                 "sample catalogue",
-                () -> app.postText(
+                () -> app().postText(
                                 "/v1/chains/" + id + "/imports?priceUnit=minor",
                                 "sample-catalogue",
                                 "text/csv",
                                 CATALOGUE,
                                 JsonNode.class)
                         .get());
-        registry.once("sample order of the retailer", () -> order(app));
         // The guides read the demo's credentials from this file.
         var values = (ObjectNode) JsonMapper.shared().readTree(stack.docs());
         var client = registry.getClient(KEY);
@@ -93,6 +81,30 @@ record SampleRetailer(Workloads city, Registry registry, StackAddresses stack) {
                 stack.docs(),
                 values.put("retailer", client.clientId() + ":" + client.clientSecret())
                         .toString());
+    }
+
+    void startClerks() {
+        var app = app();
+        for (int number = 1; number <= BRANCHES.size(); number++) {
+            Shop shop = shop(number);
+            city.people()
+                    .execute(new StoreTerminal(
+                            city.town(),
+                            registry.getId(shop.key()),
+                            shop,
+                            app,
+                            city.workforce().recipients(),
+                            city.people()));
+        }
+    }
+
+    /// Places the retailer's first order, unless an earlier start has.
+    void sell() {
+        registry.once("sample order of the retailer", () -> order(app()));
+    }
+
+    private ApiClient app() {
+        return new ApiClient(city.connection(), registry.getClient(KEY));
     }
 
     private void register() {

@@ -17,13 +17,14 @@ import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiResult;
 import io.yike.demo.city.district.Name;
+import io.yike.demo.city.history.Backdating;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// Opens a sample group-buying round at the featured shop, three orders short of its minimum. It sells a separate
@@ -37,23 +38,60 @@ final class SampleRound {
     private static final int ORDERS = 17;
     private static final int MIN_ORDERS = 20;
     private static final int MAX_ORDERS = 60;
+    private static final Duration BETWEEN_ORDERS = Duration.ofMinutes(127);
 
-    private SampleRound() {}
+    private final Town town;
+    private final Backdating backdating;
 
-    /// Opens the round and places its orders, unless the shop already has an open round.
-    ///
-    /// @return the ids of the new orders
-    static List<UUID> topUp(Town town) {
+    /// The idempotency key of the round that this start opens.
+    private final String key = "sample-" + UUID.randomUUID();
+
+    /// That round. Its retry sends the same requests.
+    private @Nullable NewRoundJson form;
+
+    SampleRound(Town town, Backdating backdating) {
+        this.town = town;
+        this.backdating = backdating;
+    }
+
+    /// Opens the round and places its orders, unless the round of an earlier start is still open.
+    void topUp() {
+        if (form == null && isOpen()) {
+            return;
+        }
+        var today = LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE);
+        var terms = form == null ? prepare(today.plusDays(1)) : form;
+        form = terms;
+        var roundId = open(terms).getRoundId();
+        var joinedAt = at(today.minusDays(2), 9).toInstant();
+        for (int number = 1; number <= ORDERS; number++) {
+            var order = join(roundId, number);
+            // A visitor may have ended the round, or taken its last place.
+            if (order instanceof ApiResult.Refused && (order.refusedWith("round_full") || !isOpen())) {
+                return;
+            }
+            joinedAt = joinedAt.plus(BETWEEN_ORDERS);
+            backdating.waitingOrder(order.get().getOrderId(), joinedAt);
+        }
+    }
+
+    private boolean isOpen() {
+        var shop = Players.shop(town.district());
+        return town
+                .storeClientOf(shop)
+                .get("/v1/rounds?storeId=" + town.storeId(shop), RoundPageJson.class)
+                .get()
+                .getItems()
+                .stream()
+                .anyMatch(round -> round.getState() == RoundStateJson.OPEN
+                        && round.getSkus().contains(SKU));
+    }
+
+    /// Stocks the round's item, and returns its terms.
+    private NewRoundJson prepare(LocalDate tomorrow) {
         var shop = Players.shop(town.district());
         var storeId = town.storeId(shop);
         var storeClient = town.storeClientOf(shop);
-        var rounds = storeClient
-                .get("/v1/rounds?storeId=" + storeId, RoundPageJson.class)
-                .get();
-        if (rounds.getItems().stream().anyMatch(round -> round.getState() == RoundStateJson.OPEN)) {
-            return List.of();
-        }
-        var price = new PriceJson(PRICE_FEN, StoreRequests.CURRENCY);
         storeClient
                 .put(
                         "/v1/stores/" + storeId + "/items/" + SKU,
@@ -67,16 +105,14 @@ final class SampleRound {
                                 "picture",
                                 "goods/fruit/orange",
                                 "price",
-                                price,
+                                price(),
                                 "onHand",
                                 STOCK,
                                 "kept",
                                 true),
                         JsonNode.class)
                 .get();
-        var tomorrow =
-                LocalDate.ofInstant(town.clock().instant(), StoreRequests.ZONE).plusDays(1);
-        var form = new NewRoundJson(
+        return new NewRoundJson(
                         storeId,
                         MANDARINS.zh(),
                         List.of(SKU),
@@ -87,34 +123,33 @@ final class SampleRound {
                 .secondTitle(MANDARINS.en())
                 .place("南门")
                 .secondPlace("South gate");
-        var roundId = open(town, form).getRoundId();
-        var orderIds = new ArrayList<UUID>();
-        for (int number = 1; number <= ORDERS; number++) {
-            var line = new BasketLineJson(SKU, number % 4 == 0 ? 2 : 1)
-                    .unitPrice(price)
-                    .name(MANDARINS.zh());
-            var payment = number % 5 == 0
-                    ? new PaymentInstructionJson(PaymentMethodJson.CASH)
-                    : new PaymentInstructionJson(PaymentMethodJson.PROVIDER).token("tok_ok");
-            var order = town.smallPlatform()
-                    .post(
-                            "/v1/orders",
-                            roundId + "-" + number,
-                            new PlaceOrderRequestJson(FulfilmentJson.PICKUP, List.of(line), payment).roundId(roundId),
-                            OrderJson.class)
-                    .get();
-            orderIds.add(order.getOrderId());
-        }
-        return orderIds;
+    }
+
+    private ApiResult<OrderJson> join(UUID roundId, int number) {
+        var line = new BasketLineJson(SKU, number % 4 == 0 ? 2 : 1)
+                .unitPrice(price())
+                .name(MANDARINS.zh());
+        var payment = number % 5 == 0
+                ? new PaymentInstructionJson(PaymentMethodJson.CASH)
+                : new PaymentInstructionJson(PaymentMethodJson.PROVIDER).token("tok_ok");
+        return town.smallPlatform()
+                .post(
+                        "/v1/orders",
+                        roundId + "-" + number,
+                        new PlaceOrderRequestJson(FulfilmentJson.PICKUP, List.of(line), payment).roundId(roundId),
+                        OrderJson.class);
+    }
+
+    private static PriceJson price() {
+        return new PriceJson(PRICE_FEN, StoreRequests.CURRENCY);
     }
 
     /// Opens the round. Retries, because a new item takes a moment to reach the catalogue.
-    private static RoundJson open(Town town, NewRoundJson form) {
+    private RoundJson open(NewRoundJson terms) {
         var storeClient = town.storeClientOf(Players.shop(town.district()));
-        var key = "sample-" + UUID.randomUUID();
-        var opened = storeClient.post("/v1/rounds", key, form, RoundJson.class);
+        var opened = storeClient.post("/v1/rounds", key, terms, RoundJson.class);
         for (int left = 20; left > 0 && isTooEarly(opened) && town.waits().wait(Duration.ofMillis(500)); left--) {
-            opened = storeClient.post("/v1/rounds", key, form, RoundJson.class);
+            opened = storeClient.post("/v1/rounds", key, terms, RoundJson.class);
         }
         return opened.get();
     }

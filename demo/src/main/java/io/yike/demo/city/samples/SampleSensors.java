@@ -13,7 +13,6 @@ import io.yike.contracts.recycling.model.SensorPresetJson;
 import io.yike.demo.city.Registry;
 import io.yike.demo.city.SharedFacilities;
 import io.yike.demo.city.Town;
-import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.district.Address;
 import io.yike.demo.city.district.Name;
@@ -29,11 +28,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import tools.jackson.databind.JsonNode;
 
 /// A simulated ChirpStack server with two fill-level sensors. One is connected to a bin, and the other is
 /// left for a visitor to connect. Neither bin gets full, so neither sensor calls a crew.
-final class SampleSensors implements Runnable {
+final class SampleSensors {
 
     private static final System.Logger LOG = System.getLogger(SampleSensors.class.getName());
 
@@ -52,26 +52,15 @@ final class SampleSensors implements Runnable {
         this.gateway = gateway;
     }
 
-    @Override
-    public void run() {
-        try {
-            registry.once(NETWORK, this::connect);
-            // Rotates the secret, because it is not stored between runs. If a visitor has removed the
-            // network, the sensors send nothing.
-            String path = "/v1/sensor-networks/" + registry.getId(NETWORK);
-            var rotated = town.operator()
-                    .post(
-                            path + "/rotate-secret",
-                            "sample-" + UUID.randomUUID(),
-                            Map.of(),
-                            SensorNetworkSecretJson.class);
-            if (rotated instanceof Success<SensorNetworkSecretJson>(var issued, var _)) {
-                report(gateway.resolve(path + "/uplinks?event=up"), issued.getSecret());
-            }
-        } catch (ApiException failure) {
-            LOG.log(town.waits().isActive() ? Level.WARNING : Level.DEBUG, "the sample sensors did not start", failure);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+    /// Creates what is missing, and starts the sensors. If a visitor has removed the network, they send nothing.
+    void start(Executor threads) {
+        registry.once(NETWORK, this::connect);
+        // Rotates the secret, because it is not stored between runs.
+        String path = "/v1/sensor-networks/" + registry.getId(NETWORK);
+        var rotated = town.operator()
+                .post(path + "/rotate-secret", "sample-" + UUID.randomUUID(), Map.of(), SensorNetworkSecretJson.class);
+        if (rotated instanceof Success<SensorNetworkSecretJson>(var issued, var _)) {
+            threads.execute(() -> report(gateway.resolve(path + "/uplinks?event=up"), issued.getSecret()));
         }
     }
 
@@ -118,7 +107,7 @@ final class SampleSensors implements Runnable {
                 .orElseThrow();
     }
 
-    private void report(URI uplinks, String secret) throws InterruptedException {
+    private void report(URI uplinks, String secret) {
         try (var http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             int frame = 0;
@@ -137,6 +126,8 @@ final class SampleSensors implements Runnable {
                     }
                 }
             } while (town.waits().wait(INTERVAL));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

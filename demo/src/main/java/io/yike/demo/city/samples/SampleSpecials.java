@@ -4,6 +4,7 @@ import io.yike.contracts.store.model.ItemJson;
 import io.yike.demo.city.Players;
 import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
+import io.yike.demo.city.api.ApiResult.Refused;
 import java.time.LocalDate;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -38,8 +39,13 @@ final class SampleSpecials {
             if (percent != null) {
                 var path = "/v1/stores/" + town.storeId(shop) + "/items/"
                         + stocked.item().sku();
-                // A visitor may have changed the price. The special price is rounded down to ten fen.
-                long regular = client.get(path, ItemJson.class).get().getPrice().getAmount();
+                // A visitor may have removed the item or changed its price.
+                var item = client.get(path, ItemJson.class);
+                if (item instanceof Refused<ItemJson> refused && refused.status() == 404) {
+                    continue;
+                }
+                // The special price is rounded down to ten fen.
+                long regular = item.get().getPrice().getAmount();
                 var price =
                         Map.of("amount", regular * (100 - percent) / 1_000 * 10, "currency", StoreRequests.CURRENCY);
                 var set = client.put(

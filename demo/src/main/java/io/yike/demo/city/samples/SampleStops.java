@@ -9,6 +9,7 @@ import io.yike.contracts.recycling.model.NewPickupJson;
 import io.yike.contracts.recycling.model.PickupConditionJson;
 import io.yike.contracts.recycling.model.PickupConfirmationJson;
 import io.yike.contracts.recycling.model.PickupJson;
+import io.yike.contracts.recycling.model.PickupStateJson;
 import io.yike.contracts.recycling.model.StandingJson;
 import io.yike.contracts.recycling.model.StopJson;
 import io.yike.contracts.recycling.model.StopOutcomeJson;
@@ -22,18 +23,21 @@ import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.Workforce;
 import io.yike.demo.city.api.ApiException;
+import io.yike.demo.city.api.ApiResult.Refused;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.district.SeededRandom;
 import io.yike.demo.city.load.Workloads;
 import io.yike.demo.city.setup.CrewSetup;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// Creates stops for the crew that a visitor can play: full clothing bins and old appliances. The simulated crew
@@ -44,7 +48,7 @@ public final class SampleStops implements Runnable {
 
     private static final int FULL_BINS = 3;
     private static final List<String> APPLIANCES = List.of("fridge", "washer", "fridge");
-    private static final int SHIFT_HOURS = 16;
+    static final int SHIFT_HOURS = 16;
     private static final Duration SLOT_BEGINS_IN = Duration.ofSeconds(20);
     private static final Duration SLOT = Duration.ofHours(8);
     private static final Duration POLL = Duration.ofSeconds(3);
@@ -58,6 +62,14 @@ public final class SampleStops implements Runnable {
     private final CrewSetup collecting;
     private final List<RecyclingCrews.Crew> crews;
     private final Executor people;
+
+    /// The pickups of the latest set of appliances, in their order.
+    private final List<UUID> pickupIds = new ArrayList<>();
+
+    /// Chooses that set's bins, residents and homes. Null before the first set.
+    private @Nullable Instant setBegunAt;
+
+    private String lastRefusal = "";
     private boolean isWatching;
     private List<StopJson> planned = List.of();
 
@@ -80,8 +92,7 @@ public final class SampleStops implements Runnable {
             isWatching = true;
             people.execute(this);
         }
-        var begins =
-                LocalTime.ofInstant(town.clock().instant(), StoreRequests.ZONE).truncatedTo(ChronoUnit.HOURS);
+        var begins = shiftStart(town.clock().instant());
         for (var crew : crews) {
             var form = collecting.crewForm(crew.name());
             if (crew.equals(visitorCrew())) {
@@ -97,23 +108,57 @@ public final class SampleStops implements Runnable {
             town.operator().replace("/v1/crews/" + crew.id(), form).get();
         }
         visitorCrew().app().post("/v1/crews/" + visitorCrew().id() + "/shift/start", Map.of(), CrewJson.class);
-        if (stops().stream().allMatch(stop -> stop.getPickupId() == null)) {
+        if (isSetOver()) {
+            setBegunAt = town.clock().instant();
+            pickupIds.clear();
+        }
+        if (isSetIncomplete()) {
             addStops();
         }
         town.operator().post("/v1/route-plans", key(), Map.of(), JsonNode.class);
     }
 
+    /// Like [#topUp()], but fails if a pickup was refused. The next call books only the missing ones.
+    synchronized void fillRoute() {
+        topUp();
+        if (isSetIncomplete()) {
+            throw new ApiException("a pickup was refused: " + lastRefusal);
+        }
+    }
+
+    /// The start of a shift that has at least seven hours left. Only this crew carries appliances, so the shift must
+    /// also overlap a daily pickup slot, which one that starts in the late afternoon would not.
+    static LocalTime shiftStart(Instant now) {
+        int hour = LocalTime.ofInstant(now, StoreRequests.ZONE).getHour();
+        return LocalTime.of(hour > 11 && hour < 20 ? 11 : hour, 0);
+    }
+
+    /// Whether the crew has no pickup left. It also asks the pickups, because a new one takes a moment to reach the route.
+    private boolean isSetOver() {
+        return !isSetIncomplete()
+                && pickupIds.stream()
+                        .map(id -> town.operator()
+                                .get("/v1/pickups/" + id, PickupJson.class)
+                                .get())
+                        .noneMatch(pickup -> pickup.getState() == PickupStateJson.BOOKED)
+                && stops().stream().allMatch(stop -> stop.getPickupId() == null);
+    }
+
+    private boolean isSetIncomplete() {
+        return setBegunAt != null && pickupIds.size() < APPLIANCES.size();
+    }
+
     private void addStops() {
-        var random =
-                SeededRandom.of(town.district().seed(), "stops/" + town.clock().instant());
+        var random = SeededRandom.of(town.district().seed(), "stops/" + setBegunAt);
         var forClothes = facilities.bins().stream()
                 .filter(bin -> bin.material() == MaterialJson.TEXTILES && !bin.equals(tourBin))
                 .toList();
         random.sample(FULL_BINS, forClothes).forEach(bins::fill);
         var slotId = collecting.openSlot(key(), town.clock().instant().plus(SLOT_BEGINS_IN), SLOT);
         var residents = random.sample(APPLIANCES.size(), facilities.residents());
-        for (int at = 0; at < APPLIANCES.size(); at++) {
-            var home = random.oneOf(town.district().households());
+        var homes = random.sample(APPLIANCES.size(), town.district().households());
+        for (int at = pickupIds.size(); at < APPLIANCES.size(); at++) {
+            var home = homes.get(at);
             var point = home.address().point();
             var pickup = new NewPickupJson(
                             new GeoPointJson(point.latitude(), point.longitude()),
@@ -127,13 +172,18 @@ public final class SampleStops implements Runnable {
                     .contact(home.name().local())
                     .phone(home.phone());
             var resident = residents.get(at).app();
-            if (resident.post("/v1/pickups", key(), pickup, PickupJson.class)
-                    instanceof Success<PickupJson>(var held, var _)) {
-                resident.post(
+            var result = resident.post("/v1/pickups", key(), pickup, PickupJson.class);
+            if (result instanceof Success<PickupJson>(var held, var _)) {
+                result = resident.post(
                         "/v1/pickups/" + held.getPickupId() + "/confirm",
                         new PickupConfirmationJson(PickupConfirmationJson.PaymentEnum.AT_DOOR),
                         PickupJson.class);
             }
+            if (result instanceof Refused<PickupJson> refused) {
+                lastRefusal = refused.code();
+                return;
+            }
+            pickupIds.add(result.get().getPickupId());
         }
     }
 

@@ -82,7 +82,8 @@ public final class SampleVisits {
     /// Creates the cleaning firm if it is missing, and keeps it open for the next hours.
     void openFirm() {
         if (registry.id(FIRM).isEmpty()) {
-            var created = operator.post("/v1/facilities", "sample-" + UUID.randomUUID(), firm(), FacilityJson.class);
+            var firm = firm();
+            var created = operator.post("/v1/facilities", key("firm " + firm.hashCode()), firm, FacilityJson.class);
             registry.put(FIRM, created.get().getFacilityId());
             registry.save();
         }
@@ -101,11 +102,16 @@ public final class SampleVisits {
                         BookingPageJson.class)
                 .get();
         if (upcoming.getItems().stream().allMatch(booking -> booking.getVisit() == null)) {
-            Instant soon = Instant.ofEpochSecond((now.getEpochSecond() / STEP_SECONDS + 2) * STEP_SECONDS);
-            boolean isToday =
-                    LocalDate.ofInstant(soon, StoreRequests.ZONE).equals(LocalDate.ofInstant(now, StoreRequests.ZONE));
-            bookBath(isToday ? soon : now.truncatedTo(ChronoUnit.MINUTES));
+            bookBath(bathStart(now)).get();
         }
+    }
+
+    /// A quarter of an hour that is 15 to 30 minutes away, or the current minute if that would be tomorrow.
+    static Instant bathStart(Instant now) {
+        Instant soon = Instant.ofEpochSecond((now.getEpochSecond() / STEP_SECONDS + 2) * STEP_SECONDS);
+        boolean isToday =
+                LocalDate.ofInstant(soon, StoreRequests.ZONE).equals(LocalDate.ofInstant(now, StoreRequests.ZONE));
+        return isToday ? soon : now.truncatedTo(ChronoUnit.MINUTES);
     }
 
     /// Books a bath for now, and has the keeper leave, read the address, arrive and finish.

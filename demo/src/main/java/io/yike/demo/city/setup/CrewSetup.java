@@ -47,12 +47,12 @@ public final class CrewSetup {
     /// Gives residents time to book the slot before it begins.
     private static final Duration SLOT_BEGINS_IN = Duration.ofSeconds(45);
 
-    private static final Duration SLOT = Duration.ofHours(3);
+    public static final Duration SLOT = Duration.ofHours(3);
 
     /// Slots are opened this many days ahead, so that a visitor can book a pickup too.
     private static final int DAYS_AHEAD = 7;
 
-    private static final List<LocalTime> DAILY_SLOT_STARTS = List.of(LocalTime.of(9, 0), LocalTime.of(14, 0));
+    public static final List<LocalTime> DAILY_SLOT_STARTS = List.of(LocalTime.of(9, 0), LocalTime.of(14, 0));
 
     private final District district;
     private final ApiClient operator;

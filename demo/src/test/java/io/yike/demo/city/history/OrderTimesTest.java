@@ -38,4 +38,23 @@ class OrderTimesTest {
         assertThat(plan.originals()).hasSize(30).allMatch(MIDNIGHT::isBefore);
         assertThat(plan.copies()).filteredOn(WEEK_AGO.plus(early)::isAfter).hasSizeBetween(25, 35);
     }
+
+    @Test
+    void keepsEveryOrderWithinItsDayAtAnyHourOfTheWeek() {
+        for (int minutes = 0; minutes < 7 * 24 * 60; minutes += 59) {
+            var until = MIDNIGHT.plus(Duration.ofMinutes(minutes));
+            var day = LocalDate.ofInstant(until, ZONE);
+
+            var plan = OrderTimes.plan(until.minus(Duration.ofDays(7)), until, 30, ZONE, 1);
+
+            assertThat(plan.originals())
+                    .hasSize(30)
+                    .allMatch(time -> LocalDate.ofInstant(time, ZONE).equals(day) && !time.isAfter(until));
+            assertThat(plan.copies())
+                    .doesNotHaveDuplicates()
+                    .allMatch(time -> time.isBefore(until)
+                            && LocalDate.ofInstant(time.plus(Duration.ofMinutes(30)), ZONE)
+                                    .equals(LocalDate.ofInstant(time, ZONE)));
+        }
+    }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.yike.demo.city.samples;
+
+import org.jspecify.annotations.NullMarked;
