@@ -46,7 +46,7 @@ final class SampleParts {
     private final List<Part> pending = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
 
-    /// @param pauses the pause before each retry of a part
+    /// @param pauses the pause before each retry of a step
     SampleParts(Clock clock, CancellableWait waits, List<Duration> pauses) {
         this.clock = clock;
         this.waits = waits;
@@ -81,6 +81,7 @@ final class SampleParts {
             while (!part.steps.isEmpty()) {
                 part.steps.getFirst().run();
                 part.steps.removeFirst();
+                part.retries = 0;
             }
             pending.remove(part);
         } catch (IOException | SQLException | RuntimeException failure) {
