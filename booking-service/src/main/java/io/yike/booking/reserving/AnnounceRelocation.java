@@ -16,11 +16,13 @@ import org.springframework.stereotype.Component;
 class AnnounceRelocation implements Relocations {
 
     private final Bookings bookings;
+    private final Disruptions disruptions;
     private final Claims claims;
     private final BookingNotices notices;
 
-    AnnounceRelocation(Bookings bookings, Claims claims, BookingNotices notices) {
+    AnnounceRelocation(Bookings bookings, Disruptions disruptions, Claims claims, BookingNotices notices) {
         this.bookings = bookings;
+        this.disruptions = disruptions;
         this.claims = claims;
         this.notices = notices;
     }
@@ -33,7 +35,7 @@ class AnnounceRelocation implements Relocations {
                         booking.state() instanceof BookingState.Upcoming || claims.hasUnitsHandedOut(booking.id()))
                 .sorted(Comparator.comparing(booking -> booking.span().start()))
                 .toList();
-        bookings.markRelocated(affected.stream()
+        disruptions.markRelocated(affected.stream()
                 .filter(booking -> booking.state() instanceof BookingState.Upcoming)
                 .map(Booking::id)
                 .toList());

@@ -42,7 +42,7 @@ public class BookingConsequences {
     public static final String END = "booking-end";
 
     private final Deadlines deadlines;
-    private final Bookings bookings;
+    private final Disruptions disruptions;
     private final Claims claims;
     private final AccessCodes codes;
     private final LockCodes lockCodes;
@@ -56,7 +56,7 @@ public class BookingConsequences {
 
     BookingConsequences(
             Deadlines deadlines,
-            Bookings bookings,
+            Disruptions disruptions,
             Claims claims,
             AccessCodes codes,
             LockCodes lockCodes,
@@ -68,7 +68,7 @@ public class BookingConsequences {
             Loans loans,
             Facilities facilities) {
         this.deadlines = deadlines;
-        this.bookings = bookings;
+        this.disruptions = disruptions;
         this.claims = claims;
         this.codes = codes;
         this.lockCodes = lockCodes;
@@ -166,7 +166,7 @@ public class BookingConsequences {
                 && !now.isBefore(booking.span().start())
                 && isSelfService(booking)
                 && !counterPayments.isUnpaid(booking)
-                && !bookings.isDelayed(booking.id());
+                && !disruptions.isDelayed(booking.id());
     }
 
     private Stream<Resource> resourcesOf(Booking booking) {
@@ -219,7 +219,7 @@ public class BookingConsequences {
             }
             case BookingState.NoShow _ -> {
                 settlePayments.settle(
-                        booking.id(), Purpose.FEE, bookings.isDisrupted(booking.id()) ? none : charges.fee());
+                        booking.id(), Purpose.FEE, disruptions.isDisrupted(booking.id()) ? none : charges.fee());
                 settlePayments.settle(booking.id(), Purpose.DEPOSIT, none);
             }
             case BookingState.Completed _ -> {

@@ -46,7 +46,7 @@ class BookingDeadlines {
     @Bean
     DeadlineHandler bookingNoShow(
             ChangeBooking changeBooking,
-            Bookings bookings,
+            Disruptions disruptions,
             LockProvider provider,
             LockCodes lockCodes,
             Claims claims,
@@ -58,7 +58,7 @@ class BookingDeadlines {
                     if (!(missed instanceof Decision.Changed)) {
                         return missed;
                     }
-                    if (booking.isVisit() || bookings.isDelayed(id) || claims.lacksUnits(id)) {
+                    if (booking.isVisit() || disruptions.isDelayed(id) || claims.lacksUnits(id)) {
                         return booking.cancel(now, true);
                     }
                     boolean mayBeInside = !provider.reportsOpenings()

@@ -28,6 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class CancelBooking {
 
     private final Bookings bookings;
+    private final Disruptions disruptions;
     private final Claims claims;
     private final ChangeBooking changeBooking;
     private final CounterPayments counterPayments;
@@ -39,6 +40,7 @@ public class CancelBooking {
 
     CancelBooking(
             Bookings bookings,
+            Disruptions disruptions,
             Claims claims,
             ChangeBooking changeBooking,
             CounterPayments counterPayments,
@@ -48,6 +50,7 @@ public class CancelBooking {
             Corrections corrections,
             Visits visits) {
         this.bookings = bookings;
+        this.disruptions = disruptions;
         this.claims = claims;
         this.changeBooking = changeBooking;
         this.counterPayments = counterPayments;
@@ -165,7 +168,7 @@ public class CancelBooking {
     }
 
     private boolean isFree(Booking booking, boolean byKeeper) {
-        return byKeeper || bookings.isDisrupted(booking.id()) || isWorkerLate(booking);
+        return byKeeper || disruptions.isDisrupted(booking.id()) || isWorkerLate(booking);
     }
 
     private boolean isWorkerLate(Booking booking) {

@@ -25,6 +25,7 @@ public class EndDelays {
     static final String DEADLINE = "booking-units-back";
 
     private final Bookings bookings;
+    private final Disruptions disruptions;
     private final BookingNotices notices;
     private final Claims claims;
     private final Deadlines deadlines;
@@ -33,12 +34,14 @@ public class EndDelays {
 
     EndDelays(
             Bookings bookings,
+            Disruptions disruptions,
             BookingNotices notices,
             Claims claims,
             Deadlines deadlines,
             BookingSettings settings,
             Clock clock) {
         this.bookings = bookings;
+        this.disruptions = disruptions;
         this.notices = notices;
         this.claims = claims;
         this.deadlines = deadlines;
@@ -48,14 +51,14 @@ public class EndDelays {
 
     /// Schedules the check, because the caller has locked the units, and bookings come first in the lock order.
     public void afterUnitIsBack(UUID resourceId) {
-        if (!bookings.awaitingUnits(resourceId).isEmpty()) {
+        if (!disruptions.awaitingUnits(resourceId).isEmpty()) {
             deadlines.set(DEADLINE, resourceId.toString(), clock.instant());
         }
     }
 
     /// Serves as many delayed bookings of the resource as possible, earliest first.
     void end(UUID resourceId) {
-        List<UUID> delayed = bookings.awaitingUnits(resourceId);
+        List<UUID> delayed = disruptions.awaitingUnits(resourceId);
         delayed.forEach(bookings::findLocked);
         Instant now = clock.instant();
         List<UUID> units = claims.lockUnits(Set.of(resourceId)).getOrDefault(resourceId, List.of());
@@ -82,7 +85,7 @@ public class EndDelays {
         claims.change(
                 served.stream().filter(claim -> !unchanged.contains(claim)).toList());
         for (UUID id : delayed) {
-            if (!stillDelayed.contains(id) && bookings.markAvailableAgain(id)) {
+            if (!stillDelayed.contains(id) && disruptions.markAvailableAgain(id)) {
                 notices.publishCorrected(id, BookingCorrected.Reason.AVAILABLE_AGAIN, null);
             }
         }

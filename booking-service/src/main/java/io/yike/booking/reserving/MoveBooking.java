@@ -33,6 +33,7 @@ public class MoveBooking {
     private final ConfirmBooking confirmBooking;
     private final Book book;
     private final Bookings bookings;
+    private final Disruptions disruptions;
     private final MovePrices prices;
     private final Approvals approvals;
     private final FreedTimes freedTimes;
@@ -47,6 +48,7 @@ public class MoveBooking {
             ConfirmBooking confirmBooking,
             Book book,
             Bookings bookings,
+            Disruptions disruptions,
             MovePrices prices,
             Approvals approvals,
             FreedTimes freedTimes,
@@ -59,6 +61,7 @@ public class MoveBooking {
         this.confirmBooking = confirmBooking;
         this.book = book;
         this.bookings = bookings;
+        this.disruptions = disruptions;
         this.prices = prices;
         this.approvals = approvals;
         this.freedTimes = freedTimes;
@@ -110,7 +113,7 @@ public class MoveBooking {
                 .filter(Decision.Changed.class::isInstance)
                 .isPresent();
         if (isMoved && loan.state() instanceof BookingState.Upcoming) {
-            bookings.setTimeChosenByKeeper(loan.id(), to);
+            disruptions.setTimeChosenByKeeper(loan.id(), to);
         }
         return isMoved;
     }
@@ -194,7 +197,7 @@ public class MoveBooking {
         if (booking.findConfirmedTime().filter(to::equals).isEmpty()) {
             boolean isAgreed =
                     !byKeeper || (isHeld ? !isBeingPaid : quote.extra().isPositive());
-            bookings.setTimeChosenByKeeper(booking.id(), isAgreed || keepsAgreedTime(booking, to) ? null : to);
+            disruptions.setTimeChosenByKeeper(booking.id(), isAgreed || keepsAgreedTime(booking, to) ? null : to);
         }
         return new Decision.Changed(moved.withCharges(quote.after().orNull()), event);
     }
@@ -208,7 +211,7 @@ public class MoveBooking {
         Span currentTime = booking.findConfirmedTime().orElse(booking.span());
         return to.start().equals(currentTime.start())
                 && to.end().isAfter(currentTime.end())
-                && !bookings.isMovedByKeeper(booking.id());
+                && !disruptions.isMovedByKeeper(booking.id());
     }
 
     private Optional<BookingRefusal> findMissingAgreement(

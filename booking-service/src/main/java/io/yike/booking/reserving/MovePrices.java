@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 public class MovePrices {
 
     private final Book book;
-    private final Bookings bookings;
+    private final Disruptions disruptions;
     private final Facilities facilities;
     private final Payments<Payment> payments;
     private final BookingSettings settings;
@@ -36,13 +36,13 @@ public class MovePrices {
 
     MovePrices(
             Book book,
-            Bookings bookings,
+            Disruptions disruptions,
             Facilities facilities,
             Payments<Payment> payments,
             BookingSettings settings,
             Clock clock) {
         this.book = book;
-        this.bookings = bookings;
+        this.disruptions = disruptions;
         this.facilities = facilities;
         this.payments = payments;
         this.settings = settings;
@@ -84,7 +84,7 @@ public class MovePrices {
                         || booking.findConfirmedTime()
                                 .filter(time -> !clock.instant().isBefore(time.start()))
                                 .isEmpty()
-                        || bookings.isDisrupted(booking.id()));
+                        || disruptions.isDisrupted(booking.id()));
     }
 
     /// Prices a move of a booking that is movable.
@@ -113,7 +113,7 @@ public class MovePrices {
         boolean refundTermsApply = !byKeeper
                 && !isUnpaid
                 && booking.findConfirmedTime().isPresent()
-                && !bookings.isDisrupted(booking.id());
+                && !disruptions.isDisrupted(booking.id());
         Charges before = refundTermsApply
                 ? orNone(booking.withNonRefundableFee(now).charges()).requesting(null)
                 : charges;

@@ -3,9 +3,9 @@ package io.yike.booking.reserving.adapter;
 import io.yike.booking.payments.Method;
 import io.yike.booking.payments.Payment;
 import io.yike.booking.payments.RefundParts;
-import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.CounterPayments;
+import io.yike.booking.reserving.Disruptions;
 import io.yike.booking.reserving.Loans;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState.Cancelled;
@@ -54,7 +54,7 @@ import org.springframework.stereotype.Component;
 @Component
 class BookingWire {
 
-    private final Bookings stored;
+    private final Disruptions disruptions;
     private final Claims claims;
     private final Payments<Payment> payments;
     private final CounterPayments counterPayments;
@@ -64,7 +64,7 @@ class BookingWire {
     private final Loans loans;
 
     BookingWire(
-            Bookings stored,
+            Disruptions disruptions,
             Claims claims,
             Payments<Payment> payments,
             CounterPayments counterPayments,
@@ -72,7 +72,7 @@ class BookingWire {
             Visits visits,
             CurrentCaller currentCaller,
             Loans loans) {
-        this.stored = stored;
+        this.disruptions = disruptions;
         this.claims = claims;
         this.payments = payments;
         this.counterPayments = counterPayments;
@@ -99,9 +99,9 @@ class BookingWire {
                 .map(Payment::id)
                 .toList());
         Set<UUID> moved =
-                stored.movedByKeeper(bookings.stream().map(Booking::id).toList());
+                disruptions.movedByKeeper(bookings.stream().map(Booking::id).toList());
         Set<UUID> relocated =
-                stored.relocated(bookings.stream().map(Booking::id).toList());
+                disruptions.relocated(bookings.stream().map(Booking::id).toList());
         Set<UUID> byDays = loans.byDays(bookings.stream().map(Booking::id).toList());
         Map<UUID, Visit> atHome = visits.of(
                 bookings.stream().filter(Booking::isVisit).map(Booking::id).toList());

@@ -7,6 +7,7 @@ import io.yike.booking.reserving.BookingNotices;
 import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.ChangeBooking;
 import io.yike.booking.reserving.ChangeBooking.Cause;
+import io.yike.booking.reserving.Disruptions;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal;
 import io.yike.booking.reserving.domain.BookingRefusal.StateRefusal;
@@ -32,6 +33,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class AttendVisit {
 
     private final Bookings bookings;
+    private final Disruptions disruptions;
     private final Visits visits;
     private final ChangeBooking changeBooking;
     private final HandOutUnits handOutUnits;
@@ -42,6 +44,7 @@ public class AttendVisit {
 
     AttendVisit(
             Bookings bookings,
+            Disruptions disruptions,
             Visits visits,
             ChangeBooking changeBooking,
             HandOutUnits handOutUnits,
@@ -50,6 +53,7 @@ public class AttendVisit {
             BookingNotices notices,
             Clock clock) {
         this.bookings = bookings;
+        this.disruptions = disruptions;
         this.visits = visits;
         this.changeBooking = changeBooking;
         this.handOutUnits = handOutUnits;
@@ -107,7 +111,7 @@ public class AttendVisit {
                     .orElseGet(() -> changeBooking.saveDecision(
                             booking,
                             Cause.NO_SHOW_DEADLINE,
-                            visit.hasDepartedLate(booking.span()) || bookings.isDelayed(bookingId)
+                            visit.hasDepartedLate(booking.span()) || disruptions.isDelayed(bookingId)
                                     ? booking.cancel(now, true)
                                     : booking.markNoShow(now)));
         });

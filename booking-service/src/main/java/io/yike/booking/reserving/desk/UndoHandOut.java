@@ -12,6 +12,7 @@ import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.Corrections;
 import io.yike.booking.reserving.Corrections.Correction;
 import io.yike.booking.reserving.CounterPayments;
+import io.yike.booking.reserving.Disruptions;
 import io.yike.booking.reserving.FreedTimes;
 import io.yike.booking.reserving.PlanRefund;
 import io.yike.booking.reserving.domain.AsBooked;
@@ -39,6 +40,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class UndoHandOut {
 
     private final Bookings bookings;
+    private final Disruptions disruptions;
     private final Claims claims;
     private final ClaimUnits claimUnits;
     private final Book book;
@@ -53,6 +55,7 @@ public class UndoHandOut {
 
     UndoHandOut(
             Bookings bookings,
+            Disruptions disruptions,
             Claims claims,
             ClaimUnits claimUnits,
             Book book,
@@ -65,6 +68,7 @@ public class UndoHandOut {
             Ids ids,
             Clock clock) {
         this.bookings = bookings;
+        this.disruptions = disruptions;
         this.claims = claims;
         this.claimUnits = claimUnits;
         this.book = book;
@@ -134,7 +138,7 @@ public class UndoHandOut {
                 .toList());
         Optional<ClaimUnits.Plan> plan = claimUnits.plan(units, booking.id(), List.of(time));
         if (plan.isEmpty()) {
-            return units.findLineWithTooFewUnits().isPresent() || bookings.isDelayed(booking.id());
+            return units.findLineWithTooFewUnits().isPresent() || disruptions.isDelayed(booking.id());
         }
         claimUnits.claim(booking.id(), plan.get());
         for (int line = 0; line < lines.size(); line++) {
