@@ -4,20 +4,11 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.wire.WireValues;
-import io.yike.payments.Money;
-import io.yike.recycling.pickups.domain.AddressDetails;
-import io.yike.recycling.pickups.domain.Condition;
-import io.yike.recycling.pickups.domain.Deviations;
-import io.yike.recycling.pickups.domain.ItemKind;
-import io.yike.recycling.pickups.domain.ItemLocation;
 import io.yike.recycling.pickups.domain.Line;
 import io.yike.recycling.pickups.domain.Payment;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupEvent;
 import io.yike.recycling.pickups.domain.PickupState;
-import io.yike.recycling.wire.Wire;
-import io.yike.travel.Coordinate;
-import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,7 +20,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -220,7 +210,7 @@ public class Pickups {
     public Optional<Pickup> find(UUID pickupId) {
         return withDetails(jdbc.sql(SELECT_ALL + " WHERE pickup_id = :id")
                         .param("id", pickupId)
-                        .query(Row.to(Pickups::pickup))
+                        .query(Row.to(PickupRows::pickup))
                         .list())
                 .stream()
                 .findAny();
@@ -230,7 +220,7 @@ public class Pickups {
     public Map<UUID, Pickup> find(Collection<UUID> pickupIds) {
         return withDetails(jdbc.sql(SELECT_ALL + " WHERE pickup_id = ANY (:ids)")
                         .param("ids", pickupIds.toArray(UUID[]::new))
-                        .query(Row.to(Pickups::pickup))
+                        .query(Row.to(PickupRows::pickup))
                         .list())
                 .stream()
                 .collect(Collectors.toMap(Pickup::id, Function.identity()));
@@ -259,14 +249,14 @@ public class Pickups {
         return withDetails(
                 jdbc.sql(SELECT_ALL + " WHERE slot_id = ANY (:ids) AND ended_at IS NULL ORDER BY starts_at, created_at")
                         .param("ids", ids)
-                        .query(Row.to(Pickups::pickup))
+                        .query(Row.to(PickupRows::pickup))
                         .list());
     }
 
     /// Lists the pickups that wait for a crew, soonest first.
     public List<Pickup> listAwaitingCrew() {
         return withDetails(jdbc.sql(SELECT_ALL + " WHERE state IN ('booked', 'missed') ORDER BY starts_at, created_at")
-                .query(Row.to(Pickups::pickup))
+                .query(Row.to(PickupRows::pickup))
                 .list());
     }
 
@@ -286,7 +276,7 @@ public class Pickups {
                 .param("text", text)
                 .param("digits", digits)
                 .param("limit", limit)
-                .query(Row.to(Pickups::pickup))
+                .query(Row.to(PickupRows::pickup))
                 .list());
     }
 
@@ -393,7 +383,7 @@ public class Pickups {
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("limit", limit)
-                .query(Row.to(Pickups::pickup))
+                .query(Row.to(PickupRows::pickup))
                 .list());
     }
 
@@ -419,7 +409,7 @@ public class Pickups {
                         FROM pickup_line l JOIN pickup p USING (pickup_id) WHERE pickup_id = ANY (:ids) ORDER BY line
                         """)
                 .param("ids", pickups.stream().map(Pickup::id).toArray(UUID[]::new))
-                .query(Row.to(row -> new PickupLine(row.uuid("pickup_id"), line(row))))
+                .query(Row.to(row -> new PickupLine(row.uuid("pickup_id"), PickupRows.line(row))))
                 .list()
                 .stream()
                 .collect(Collectors.groupingBy(
@@ -427,87 +417,5 @@ public class Pickups {
         return pickups.stream()
                 .map(pickup -> pickup.withLines(lines.getOrDefault(pickup.id(), List.of())))
                 .toList();
-    }
-
-    private static Line line(Row row) throws SQLException {
-        String currency = row.text("currency");
-        return new Line(
-                row.integer("line"),
-                row.text("code"),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
-                row.findText("picture").orElse(null),
-                row.findText("description").orElse(null),
-                WireValues.constant(ItemKind.class, row.text("kind")),
-                WireValues.constant(Condition.class, row.text("condition")),
-                row.integer("quantity"),
-                row.number("litres"),
-                row.number("weight_grams"),
-                row.flag("two_persons"),
-                new Money(row.number("price"), currency),
-                new Money(row.number("credit"), currency),
-                Stream.of(row.text("photo_words").split(",", -1))
-                        .filter(photo -> !photo.isEmpty())
-                        .toList(),
-                row.findText("refused").orElse(null),
-                row.findInteger("split_from").orElse(null));
-    }
-
-    private static Pickup pickup(Row row) throws SQLException {
-        String currency = row.text("currency");
-        return new Pickup(
-                row.uuid("pickup_id"),
-                row.uuid("resident_id"),
-                new Coordinate(row.real("latitude"), row.real("longitude")),
-                new AddressDetails(
-                        row.findText("address").orElse(null),
-                        row.findText("contact").orElse(null),
-                        row.findText("phone").orElse(null),
-                        Wire.ids(row.text("photo_words"))),
-                new ItemLocation(
-                        row.integer("floor"),
-                        row.flag("lift"),
-                        WireValues.constant(ItemLocation.Where.class, row.text("stands")),
-                        row.flag("assisted"),
-                        row.findText("note").orElse(null)),
-                List.of(),
-                row.uuid("slot_id"),
-                row.instant("starts_at"),
-                row.instant("ends_at"),
-                new Money(row.number("price") + row.number("surcharge"), currency),
-                new Money(row.number("credit"), currency),
-                state(row),
-                row.instant("created_at"),
-                row.integer("sequence"),
-                new Deviations(
-                        new Money(row.number("surcharge"), currency),
-                        row.findInstant("moved_by_city_at").orElse(null),
-                        row.findUuid("replaces_id").orElse(null)));
-    }
-
-    private static PickupState state(Row row) throws SQLException {
-        Payment payment = row.findText("payment")
-                .map(word -> WireValues.constant(Payment.class, word))
-                .orElse(Payment.NOTHING);
-        return switch (row.text("state")) {
-            case "held" -> new PickupState.Held(row.instant("held_until"));
-            case "booked" -> new PickupState.Booked(payment);
-            case "missed" -> new PickupState.Missed(payment, row.instant("missed_at"));
-            case "collected" -> new PickupState.Collected(payment, row.instant("ended_at"));
-            case "not_collected" ->
-                new PickupState.NotCollected(
-                        payment,
-                        WireValues.constant(PickupState.NotCollectedReason.class, row.text("reason")),
-                        row.instant("ended_at"));
-            case "cancelled" ->
-                new PickupState.Cancelled(
-                        payment,
-                        row.findText("reason")
-                                .map(why -> WireValues.constant(PickupState.Cancellation.class, why))
-                                .orElse(PickupState.Cancellation.ASKED),
-                        row.instant("ended_at"));
-            case "expired" -> new PickupState.Expired(row.instant("ended_at"));
-            case String other -> throw new IllegalStateException("Unknown pickup state: " + other);
-        };
     }
 }
