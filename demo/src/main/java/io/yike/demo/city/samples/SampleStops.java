@@ -133,7 +133,7 @@ public final class SampleStops implements Runnable {
         return LocalTime.of(hour > 11 && hour < 20 ? 11 : hour, 0);
     }
 
-    /// Whether the crew has no pickup left. It also asks the pickups, because a new one takes a moment to reach the route.
+    /// Whether the crew has no pickup left. A new pickup takes a moment to reach the route, so its state counts too.
     private boolean isSetOver() {
         return !isSetIncomplete()
                 && pickupIds.stream()
