@@ -23,6 +23,10 @@
       <artifactId>travel-time</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>contracts</artifactId>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -16,7 +16,7 @@ import io.yike.city.register.Register;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.TableReadings;
+import io.yike.tables.wire.TableReadings;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.OutletImportsApi;
 import io.yike.contracts.city.model.ImportLineJson;

@@ -7,7 +7,7 @@ import io.yike.city.register.AddressTable;
 import io.yike.city.register.ImportSettings;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.TableReadings;
+import io.yike.tables.wire.TableReadings;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.PlacesApi;
 import io.yike.contracts.city.model.AddressImportJson;

@@ -14,7 +14,7 @@ import io.yike.city.sites.StudySites.StudyRequest;
 import io.yike.city.walking.CityMap.Pace;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.TableReadings;
+import io.yike.tables.wire.TableReadings;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.SitesApi;
 import io.yike.contracts.city.model.NewSpaceJson;

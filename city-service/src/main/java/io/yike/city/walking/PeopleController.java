@@ -3,7 +3,7 @@ package io.yike.city.walking;
 import io.yike.city.imports.ImportSettingsFactory;
 import io.yike.city.walking.ImportPopulation.Imported;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.TableReadings;
+import io.yike.tables.wire.TableReadings;
 import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.PeopleApi;
 import io.yike.contracts.city.model.PopulationJson;

@@ -6,11 +6,7 @@ import io.yike.contracts.booking.model.FacilityImportExampleJson;
 import io.yike.contracts.booking.model.FacilityImportJson;
 import io.yike.contracts.booking.model.FacilityImportOptionJson;
 import io.yike.contracts.booking.model.FacilityImportQuestionJson;
-import io.yike.contracts.common.model.TableColumnJson;
-import io.yike.contracts.common.model.TableReadingJson;
-import io.yike.contracts.common.model.TableSampleRowJson;
-import io.yike.contracts.common.model.TableSkippedRowJson;
-import io.yike.tables.TableReading;
+import io.yike.tables.wire.TableReadings;
 import io.yike.tables.lists.ImportQuestion;
 import io.yike.tables.lists.ImportQuestion.Option;
 
@@ -26,7 +22,7 @@ final class ImportWire {
                         counts.changed(),
                         counts.unchanged(),
                         report.questions().stream().map(ImportWire::question).toList(),
-                        reading(report.reading()))
+                        TableReadings.json(report.reading()))
                 .unitsAdded(counts.unitsAdded());
     }
 
@@ -43,25 +39,6 @@ final class ImportWire {
                 option.label(),
                 option.examples().stream()
                         .map(example -> new FacilityImportExampleJson(example.name(), example.value()))
-                        .toList());
-    }
-
-    private static TableReadingJson reading(TableReading reading) {
-        return new TableReadingJson()
-                .encoding(reading.encoding())
-                .encodings(reading.encodings())
-                .decimalMark(reading.decimalMark())
-                .headingLine(reading.headingLine())
-                .fields(reading.fields())
-                .columns(reading.columns().stream()
-                        .map(column -> new TableColumnJson(column.heading(), column.example()).field(column.field()))
-                        .toList())
-                .sampleRows(reading.sampleRows().stream()
-                        .map(row -> new TableSampleRowJson(row.line(), row.values()))
-                        .toList())
-                .skippedCount(reading.skippedCount())
-                .skippedRows(reading.skippedRows().stream()
-                        .map(row -> new TableSkippedRowJson(row.line(), row.reason(), row.text()))
                         .toList());
     }
 }

@@ -1,10 +1,6 @@
 package io.yike.order.programmes.adapter;
 
 import io.yike.contracts.common.model.MoneyJson;
-import io.yike.contracts.common.model.TableColumnJson;
-import io.yike.contracts.common.model.TableReadingJson;
-import io.yike.contracts.common.model.TableSampleRowJson;
-import io.yike.contracts.common.model.TableSkippedRowJson;
 import io.yike.contracts.order.model.MemberImportJson;
 import io.yike.facts.CityFacts;
 import io.yike.kit.problem.FieldProblem;
@@ -16,7 +12,7 @@ import io.yike.order.programmes.domain.ListedMember;
 import io.yike.order.wire.Wire;
 import io.yike.tables.ReadOptions;
 import io.yike.tables.Table;
-import io.yike.tables.TableReading;
+import io.yike.tables.wire.TableReadings;
 import io.yike.tables.TableRow;
 import io.yike.tables.UnreadableTable;
 import java.io.IOException;
@@ -140,7 +136,7 @@ class ImportMembers {
                 .absent(imported.absent().size())
                 .rejected(rejected)
                 .subsidy(new MoneyJson(imported.subsidy(), city.currency().getCurrencyCode()))
-                .reading(view(file.table().reading()));
+                .reading(TableReadings.json(file.table().reading()));
     }
 
     private static ProblemException malformed(String code, String detail) {
@@ -151,24 +147,5 @@ class ImportMembers {
                 null,
                 List.of(new FieldProblem("body", code, detail)),
                 null));
-    }
-
-    private static TableReadingJson view(TableReading reading) {
-        return new TableReadingJson()
-                .encoding(reading.encoding())
-                .encodings(reading.encodings())
-                .decimalMark(reading.decimalMark())
-                .headingLine(reading.headingLine())
-                .fields(reading.fields())
-                .columns(reading.columns().stream()
-                        .map(column -> new TableColumnJson(column.heading(), column.example()).field(column.field()))
-                        .toList())
-                .sampleRows(reading.sampleRows().stream()
-                        .map(row -> new TableSampleRowJson(row.line(), row.values()))
-                        .toList())
-                .skippedCount(reading.skippedCount())
-                .skippedRows(reading.skippedRows().stream()
-                        .map(row -> new TableSkippedRowJson(row.line(), row.reason(), row.text()))
-                        .toList());
     }
 }

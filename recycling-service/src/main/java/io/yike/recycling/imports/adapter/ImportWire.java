@@ -1,9 +1,5 @@
 package io.yike.recycling.imports.adapter;
 
-import io.yike.contracts.common.model.TableColumnJson;
-import io.yike.contracts.common.model.TableReadingJson;
-import io.yike.contracts.common.model.TableSampleRowJson;
-import io.yike.contracts.common.model.TableSkippedRowJson;
 import io.yike.contracts.recycling.model.ImportedBinsJson;
 import io.yike.contracts.recycling.model.ImportedMaterialJson;
 import io.yike.contracts.recycling.model.RecyclingImportExampleJson;
@@ -12,7 +8,7 @@ import io.yike.contracts.recycling.model.RecyclingImportOptionJson;
 import io.yike.contracts.recycling.model.RecyclingImportQuestionJson;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.wire.Wire;
-import io.yike.tables.TableReading;
+import io.yike.tables.wire.TableReadings;
 import io.yike.tables.lists.ImportQuestion;
 import io.yike.tables.lists.ImportQuestion.Option;
 
@@ -28,7 +24,7 @@ final class ImportWire {
                         report.changed(),
                         report.unchanged(),
                         report.questions().stream().map(ImportWire::question).toList(),
-                        reading(report.reading()))
+                        TableReadings.json(report.reading()))
                 .bins(bins == null ? null : bins(bins));
     }
 
@@ -62,25 +58,6 @@ final class ImportWire {
                 option.label(),
                 option.examples().stream()
                         .map(example -> new RecyclingImportExampleJson(example.name(), example.value()))
-                        .toList());
-    }
-
-    private static TableReadingJson reading(TableReading reading) {
-        return new TableReadingJson()
-                .encoding(reading.encoding())
-                .encodings(reading.encodings())
-                .decimalMark(reading.decimalMark())
-                .headingLine(reading.headingLine())
-                .fields(reading.fields())
-                .columns(reading.columns().stream()
-                        .map(column -> new TableColumnJson(column.heading(), column.example()).field(column.field()))
-                        .toList())
-                .sampleRows(reading.sampleRows().stream()
-                        .map(row -> new TableSampleRowJson(row.line(), row.values()))
-                        .toList())
-                .skippedCount(reading.skippedCount())
-                .skippedRows(reading.skippedRows().stream()
-                        .map(row -> new TableSkippedRowJson(row.line(), row.reason(), row.text()))
                         .toList());
     }
 }

@@ -1,4 +1,4 @@
-package io.yike.city.wire;
+package io.yike.tables.wire;
 
 import io.yike.contracts.common.model.TableColumnJson;
 import io.yike.contracts.common.model.TableReadingJson;
