@@ -243,7 +243,8 @@ class GapMapIT extends MappedCityTestBase {
 
         JsonNode summary = get("/v1/gap-summary?" + query);
 
-        assertThat(summary.path("people")).isEqualTo(get("/v1/gap-summary?" + QUERY).path("people"));
+        assertThat(summary.path("people"))
+                .isEqualTo(get("/v1/gap-summary?" + QUERY).path("people"));
         assertThat(summary.path("alsoServedBy").toString()).isEqualTo("[\"supermarket\"]");
         assertThat(get("/v1/gaps?" + query).path("reached").asInt()).isEqualTo(300);
         assertThat(get("/v1/homes?" + query + "&" + around(0, 100))

@@ -122,7 +122,8 @@ class ProgrammesPageTest extends PageTest {
             String card = IntStream.range(first, first + 8)
                     .mapToObj(pair -> "%02d".formatted(pair % 100))
                     .collect(Collectors.joining());
-            assertThat(page.evaluate("card => yikeModules.load('/shared/barcode.js').then(code => code.modulesOf(card))", card))
+            assertThat(page.evaluate(
+                            "card => yikeModules.load('/shared/barcode.js').then(code => code.modulesOf(card))", card))
                     .isEqualTo(code128(card));
         }
 

@@ -182,8 +182,7 @@ class StoreTillPageTest extends PageTest {
     @Test
     void remindsOfAMissedUpdateFromTheTill() {
         platform.stubs.put(
-                "GET " + STORE + "/till",
-                _ -> Map.of("stockUpdatedAt", "2020-01-06T00:00:00Z", "ringsUpOrders", true));
+                "GET " + STORE + "/till", _ -> Map.of("stockUpdatedAt", "2020-01-06T00:00:00Z", "ringsUpOrders", true));
         Page page = store("#/stock");
 
         assertThat(page.locator(".stock > .note")).containsText("库存更新于 1 月 6 日");

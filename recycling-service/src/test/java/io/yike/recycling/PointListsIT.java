@@ -19,7 +19,8 @@ class PointListsIT extends RecyclingTestBase {
     /// Other tests share the database, and must not get jobs for these bins.
     @AfterEach
     void removeSchedules() {
-        jdbc.sql("UPDATE material SET schedule = NULL; UPDATE recycling_bin SET schedule = NULL WHERE schedule IS NOT NULL")
+        jdbc.sql(
+                        "UPDATE material SET schedule = NULL; UPDATE recycling_bin SET schedule = NULL WHERE schedule IS NOT NULL")
                 .update();
     }
 

@@ -63,7 +63,10 @@ class PreviousReleaseIT extends WithBins {
         assertThat(bins(point)).containsExactlyInAnyOrder("glass 300", "metal 200");
         write(PUT_BIN, point, "paper", 400);
         assertThat(bins(point)).containsExactlyInAnyOrder("glass 300", "metal 200", "paper 400");
-        assertThat(jdbc.sql(LOCK_BIN).param("binId", paper).query((_, _) -> true).list())
+        assertThat(jdbc.sql(LOCK_BIN)
+                        .param("binId", paper)
+                        .query((_, _) -> true)
+                        .list())
                 .hasSize(1);
         assertThat(count("ONLY bin")).isZero();
     }
@@ -120,7 +123,10 @@ class PreviousReleaseIT extends WithBins {
     void keepsOneJobForAPickup() {
         city.catalogue();
         UUID pickup = city.booked(
-                UUID.randomUUID(), city.slot(Duration.ofHours(4), 1), "at_door", RecyclingFixture.item("sofa", "broken", 1));
+                UUID.randomUUID(),
+                city.slot(Duration.ofHours(4), 1),
+                "at_door",
+                RecyclingFixture.item("sofa", "broken", 1));
 
         transactions.executeWithoutResult(_ -> {
             jdbc.sql(LOCK_JOBS).query((_, _) -> true).list();

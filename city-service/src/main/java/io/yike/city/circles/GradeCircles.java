@@ -125,7 +125,8 @@ class GradeCircles {
                 .removeIf(outlet -> outlet.profile().categories().stream().allMatch(rules::isUngraded));
         List<CategoryCount> categoryCounts = rules.gradedCategories().stream()
                 .map(category -> new CategoryCount(category.code(), category.tier(), (int) outletsById.values().stream()
-                        .filter(outlet -> category.servedByAnyOf(outlet.profile().categories()))
+                        .filter(outlet ->
+                                category.servedByAnyOf(outlet.profile().categories()))
                         .count()))
                 .toList();
         int[] gradedLayers =

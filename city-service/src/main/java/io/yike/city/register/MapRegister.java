@@ -24,7 +24,8 @@ public final class MapRegister {
 
     private static final List<String> KIND_KEYS =
             List.of("shop", "amenity", "craft", "leisure", "healthcare", "highway", "railway");
-    private static final List<String> COPIED_KEYS = List.of("addr:street", "addr:housenumber", "opening_hours", "phone");
+    private static final List<String> COPIED_KEYS =
+            List.of("addr:street", "addr:housenumber", "opening_hours", "phone");
 
     /// Limits the points of the places' outlines to a small part of the heap.
     private static final long HEAP_BYTES_PER_POINT = 900;

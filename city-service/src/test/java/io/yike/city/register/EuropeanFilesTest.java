@@ -229,7 +229,8 @@ class EuropeanFilesTest {
         var bounds = new CityFacts.Bounds(41.14, -8.62, 41.158, -8.6);
 
         Register register = Register.read(
-                Files.writeString(folder.resolve("map.csv"), MapRegister.write(extract, kinds, code -> "A " + code, bounds)),
+                Files.writeString(
+                        folder.resolve("map.csv"), MapRegister.write(extract, kinds, code -> "A " + code, bounds)),
                 new ImportSettings(DatumChoice.assumed(Datum.GCJ02), PORTO, kinds, SETTINGS.options(), "PT"));
 
         assertThat(register.lines())

@@ -221,8 +221,7 @@ public final class SyntheticCity implements DemoCity {
     @Override
     public boolean makeOneVisit() {
         var centre = new CommunityCentre(requireLoaded(town), shared());
-        return new SampleVisits(requireLoaded(workloads), centre, registry())
-                .makeOneVisit();
+        return new SampleVisits(requireLoaded(workloads), centre, registry()).makeOneVisit();
     }
 
     @Override
@@ -261,8 +260,7 @@ public final class SyntheticCity implements DemoCity {
 
     private synchronized VisitorRoles visitor() {
         if (visitor == null) {
-            visitor = new VisitorRoles(
-                    requireLoaded(workloads), crews, registry(), stack.gateway());
+            visitor = new VisitorRoles(requireLoaded(workloads), crews, registry(), stack.gateway());
         }
         return visitor;
     }

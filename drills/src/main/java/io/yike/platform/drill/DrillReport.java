@@ -32,7 +32,8 @@ record DrillReport(
         /// A goal that measures speed, which depends on the machine. It fails only at three times its time.
         static Goal ofSpeed(String statement, Duration goal, Duration measured, String figures) {
             boolean isMet = measured.compareTo(goal.multipliedBy(SPEED_TOLERANCE)) < 0;
-            String verdict = isMet ? "; missed, but by less than a factor of three" : "; missed by a factor of three or more";
+            String verdict =
+                    isMet ? "; missed, but by less than a factor of three" : "; missed by a factor of three or more";
             return new Goal(statement, isMet, measured.compareTo(goal) <= 0 ? figures : figures + verdict, true);
         }
     }

@@ -96,7 +96,8 @@ class ChaosReportTest {
         assertThat(report.exitCode()).isEqualTo(Yike.RETRYABLE);
         assertThat(report.summary())
                 .filteredOn(line -> line.startsWith("nothing to check"))
-                .containsExactly("nothing to check: No round is oversold", "nothing to check: No coupon is spent twice");
+                .containsExactly(
+                        "nothing to check: No round is oversold", "nothing to check: No coupon is spent twice");
     }
 
     @Test

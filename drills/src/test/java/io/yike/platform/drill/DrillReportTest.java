@@ -23,12 +23,10 @@ class DrillReportTest {
     void aGoalOfSpeedPrintsItsFigureAndFailsAtThreeTimesTheGoal() {
         var goal = Duration.ofSeconds(10);
 
-        assertThat(Goal.ofSpeed("Quick", goal, goal, "10 s"))
-                .isEqualTo(new Goal("Quick", true, "10 s", true));
+        assertThat(Goal.ofSpeed("Quick", goal, goal, "10 s")).isEqualTo(new Goal("Quick", true, "10 s", true));
         assertThat(Goal.ofSpeed("Quick", goal, Duration.ofSeconds(29), "29 s"))
                 .isEqualTo(new Goal("Quick", true, "29 s; missed, but by less than a factor of three", true));
-        assertThat(Goal.ofSpeed("Quick", goal, Duration.ofSeconds(30), "30 s")
-                        .isMet())
+        assertThat(Goal.ofSpeed("Quick", goal, Duration.ofSeconds(30), "30 s").isMet())
                 .isFalse();
     }
 

@@ -24,7 +24,8 @@ final class Markdown {
 
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
 
-    /// The two characters around a space that Chinese does not want. Between Chinese and Latin letters, the space stays.
+    /// The two characters around a space that Chinese does not want. Between Chinese and Latin letters, the space
+    /// stays.
     private static final Pattern WITHOUT_SPACE =
             Pattern.compile("[，。；：、！？（）].|.[，。；：、！？（）]|\\p{IsHan}[\\p{IsHan}“”]|[“”]\\p{IsHan}");
 
@@ -50,8 +51,9 @@ final class Markdown {
     /// Whether a text follows what comes before the node without a space.
     private static boolean joins(Node node, String after) {
         Node previous = node.getPrevious();
-        String before =
-                previous == null ? "" : previous instanceof StrongEmphasis ? joinChildren(previous, "") : lines(previous);
+        String before = previous == null
+                ? ""
+                : previous instanceof StrongEmphasis ? joinChildren(previous, "") : lines(previous);
         return !before.isEmpty()
                 && !after.isEmpty()
                 && WITHOUT_SPACE

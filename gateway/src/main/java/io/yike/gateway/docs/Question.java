@@ -24,12 +24,13 @@ record Question(List<Term> terms, boolean isChinese) {
     private static final Pattern WORD = Pattern.compile("\\p{IsHan}+|[\\p{L}\\d_&&\\P{IsHan}]+");
     private static final Pattern ENDING = Pattern.compile(
             "(?<=[a-z]{3})(?:(?<=([^sl]))\\1(?:ing|ed)|ing|ed|(?<!s)s)$|(?<=[a-z]{4})(?:ies|ied|es|e|y)$");
-    private static final Pattern FILLER = Pattern.compile("n['’]t\\b|['’]\\w+|\\b(?:a|about|am|an|and|any|are|as|at|be|by|can|cannot"
-            + "|could|did|do|does|for|from|get|has|have|how|i|if|in|is|it|me|my|need|no|of|on|or|our|please|should"
-            + "|so|some|that|the|their|them|there|they|this|to|too|us|were"
-            + "|want|was|we|what|when|where|which|who|why|will|with|won|would|you|your)(?:n?['’]t)?\\b"
-            + "|怎么[办样弄做搞]?|怎样|如何|咋办?|为什么|什么时候|没有|是?什么是?|在?哪[里儿]?|请问|能不能|可不可以|可以|是否|一[下个]|我们|我[想要]?"
-            + "|不了|不?想|谁|操作|[的了吗呢啊吧把给]");
+    private static final Pattern FILLER =
+            Pattern.compile("n['’]t\\b|['’]\\w+|\\b(?:a|about|am|an|and|any|are|as|at|be|by|can|cannot"
+                    + "|could|did|do|does|for|from|get|has|have|how|i|if|in|is|it|me|my|need|no|of|on|or|our|please|should"
+                    + "|so|some|that|the|their|them|there|they|this|to|too|us|were"
+                    + "|want|was|we|what|when|where|which|who|why|will|with|won|would|you|your)(?:n?['’]t)?\\b"
+                    + "|怎么[办样弄做搞]?|怎样|如何|咋办?|为什么|什么时候|没有|是?什么是?|在?哪[里儿]?|请问|能不能|可不可以|可以|是否|一[下个]|我们|我[想要]?"
+                    + "|不了|不?想|谁|操作|[的了吗呢啊吧把给]");
 
     private static final List<List<String>> SYNONYMS = Manual.readLines("synonyms.txt").stream()
             .map(line -> List.of(line.split(", ")))

@@ -37,12 +37,13 @@ class ManualTest {
         HelpTargets.ALL.forEach(target -> screens.add(target.screen()));
 
         assertThat(screens).hasSizeGreaterThan(100).allSatisfy(screen -> {
-            ManualMenu.Group own = MANUAL.menu(false)
-                    .groupOf(Screens.firstGuideOf(screen))
-                    .orElseThrow();
+            ManualMenu.Group own =
+                    MANUAL.menu(false).groupOf(Screens.firstGuideOf(screen)).orElseThrow();
             String url = HelpTargets.urlFor(MANUAL, screen, false);
 
-            assertThat(own.titles()).as(screen).containsKey(url.substring(Manual.URL.length()).split("#", 2)[0]);
+            assertThat(own.titles())
+                    .as(screen)
+                    .containsKey(url.substring(Manual.URL.length()).split("#", 2)[0]);
         });
     }
 
@@ -54,8 +55,8 @@ class ManualTest {
                 .toList();
 
         assertThat(Screens.all())
-                .filteredOn(screen -> !screen.matches("/\\w+/")
-                        && belowAnApp.stream().noneMatch(target -> target.covers(screen)))
+                .filteredOn(screen ->
+                        !screen.matches("/\\w+/") && belowAnApp.stream().noneMatch(target -> target.covers(screen)))
                 .as("Screens that help-targets.txt lacks")
                 .isEmpty();
     }

@@ -30,8 +30,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class Points {
 
-    private static final String SELECT_BINS =
-            "SELECT bin.*, " + Materials.COLUMNS + " FROM recycling_bin bin JOIN material m ON m.code = bin.material_code";
+    private static final String SELECT_BINS = "SELECT bin.*, " + Materials.COLUMNS
+            + " FROM recycling_bin bin JOIN material m ON m.code = bin.material_code";
 
     private final JdbcClient jdbc;
 

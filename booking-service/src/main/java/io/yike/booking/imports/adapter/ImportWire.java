@@ -6,9 +6,9 @@ import io.yike.contracts.booking.model.FacilityImportExampleJson;
 import io.yike.contracts.booking.model.FacilityImportJson;
 import io.yike.contracts.booking.model.FacilityImportOptionJson;
 import io.yike.contracts.booking.model.FacilityImportQuestionJson;
-import io.yike.tables.wire.TableReadings;
 import io.yike.tables.lists.ImportQuestion;
 import io.yike.tables.lists.ImportQuestion.Option;
+import io.yike.tables.wire.TableReadings;
 
 /// Maps the report of an import to its API type.
 final class ImportWire {

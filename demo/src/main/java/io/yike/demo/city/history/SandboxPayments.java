@@ -56,7 +56,8 @@ final class SandboxPayments implements AutoCloseable {
         return id;
     }
 
-    private JsonNode post(UUID orderId, String path, Map<String, Object> body) throws IOException, InterruptedException {
+    private JsonNode post(UUID orderId, String path, Map<String, Object> body)
+            throws IOException, InterruptedException {
         var response = http.send(
                 HttpRequest.newBuilder(provider.resolve(path))
                         .timeout(TIMEOUT)

@@ -138,8 +138,10 @@ public final class SampleBookings {
 
     /// Books a coming day.
     void fillComingDay(LocalDate day) {
-        fill(day, (key, habit) -> book(key, habit.amenity(), at(day, habit), habit.hours())
-                .isPresent());
+        fill(
+                day,
+                (key, habit) -> book(key, habit.amenity(), at(day, habit), habit.hours())
+                        .isPresent());
     }
 
     /// Fills a past day with bookings that are made, used and ended now, and then backdated.
@@ -254,7 +256,9 @@ public final class SampleBookings {
         var path = path(bookingId);
         var result = keeper.post(path + "/hand-out", Map.of(), BookingJson.class);
         for (int left = MOST_POLLS;
-                left > 0 && result.refusedWith("booking_not_confirmed") && town.waits().wait(POLL);
+                left > 0
+                        && result.refusedWith("booking_not_confirmed")
+                        && town.waits().wait(POLL);
                 left--) {
             result = keeper.post(path + "/hand-out", Map.of(), BookingJson.class);
         }

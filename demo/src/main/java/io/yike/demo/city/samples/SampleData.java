@@ -319,7 +319,9 @@ public final class SampleData {
                     earlier.isPresent() ? earlier.get() : agent.post("/v1/mandates", Map.of("residentName", name));
             if (mandate.path("state").asString().equals("asked")) {
                 var path = "/v1/mandates/" + mandate.path("mandateId").asString();
-                town.operator().post(path + "/confirm", Map.of(), JsonNode.class).get();
+                town.operator()
+                        .post(path + "/confirm", Map.of(), JsonNode.class)
+                        .get();
             }
         }
     }

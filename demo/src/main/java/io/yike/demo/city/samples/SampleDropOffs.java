@@ -38,7 +38,8 @@ final class SampleDropOffs {
     /// Clothes are left to the visitor's crew and the tour.
     private final List<Bin> otherBins;
 
-    SampleDropOffs(Town town, SharedFacilities facilities, SimulatedBins bins, BinSensors sensors, Backdating backdating) {
+    SampleDropOffs(
+            Town town, SharedFacilities facilities, SimulatedBins bins, BinSensors sensors, Backdating backdating) {
         this.backdating = backdating;
         this.town = town;
         this.facilities = facilities;

@@ -33,9 +33,11 @@ final class SampleLoans {
         var walkIn = new BorrowerDetailsJson(new Name("林伟", "Lin Wei").local());
         var member = new BorrowerDetailsJson(new Name("高欣", "Gao Xin").local()).number("0042");
         lendFirstFree(facilities, "sample-loan-0", units, unit -> new NewDeskLoanJson(unit).borrower(walkIn));
-        lendFirstFree(facilities, "sample-loan-1", units.reversed(), unit -> new NewDeskLoanJson(unit)
-                .borrower(member)
-                .startedOn(today.minusDays(DAYS_AGO)));
+        lendFirstFree(
+                facilities,
+                "sample-loan-1",
+                units.reversed(),
+                unit -> new NewDeskLoanJson(unit).borrower(member).startedOn(today.minusDays(DAYS_AGO)));
     }
 
     /// Passes over the tools that a visitor has booked or lent. All tries share the key, so only one succeeds.

@@ -103,8 +103,8 @@ final class SampleMarket {
     private NewFacilityJson form() {
         var saturday = nextDate(town.clock().instant());
         var dates = Stream.of(0, 1, 5)
-                .map(weeks ->
-                        new SpecialDayJson(saturday.plusWeeks(weeks), List.of(new DayOpeningJson("09:00", CLOSES.toString()))))
+                .map(weeks -> new SpecialDayJson(
+                        saturday.plusWeeks(weeks), List.of(new DayOpeningJson("09:00", CLOSES.toString()))))
                 .toList();
         var centre = town.district().streets().centre();
         return new NewFacilityJson(
@@ -119,7 +119,8 @@ final class SampleMarket {
 
     private void addMarket() {
         if (registry.id(MARKET).isEmpty()) {
-            var created = operator.post("/v1/facilities", key("facility " + nextDate(town.clock().instant())), form(), FacilityJson.class);
+            var created = operator.post(
+                    "/v1/facilities", key("facility " + nextDate(town.clock().instant())), form(), FacilityJson.class);
             registry.put(MARKET, created.get().getFacilityId());
             registry.save();
         }
@@ -197,7 +198,8 @@ final class SampleMarket {
                     .sign(SIGNS.get(at));
             var key = key(date.getDate() + " sign " + at);
             if (!date.getSigns().contains(SIGNS.get(at))
-                    && resident.app().post("/v1/bookings", key, booking, BookingJson.class) instanceof Success<BookingJson>(var held, var _)) {
+                    && resident.app().post("/v1/bookings", key, booking, BookingJson.class)
+                            instanceof Success<BookingJson>(var held, var _)) {
                 var path = "/v1/bookings/" + held.getBookingId();
                 resident.app().post(path + "/confirm", Map.of(), BookingJson.class);
                 if (at > 0) {

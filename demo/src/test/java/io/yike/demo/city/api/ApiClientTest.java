@@ -112,7 +112,9 @@ class ApiClientTest {
         };
 
         try (var observed = new Connection(
-                List.of(connection.gateway()), fiveMinutesForEachRequest.withZone(ZoneOffset.UTC), downForTwoRequests)) {
+                List.of(connection.gateway()),
+                fiveMinutesForEachRequest.withZone(ZoneOffset.UTC),
+                downForTwoRequests)) {
             var patient = new ApiClient(observed, new ClientCredentials("till", "s3cret"));
 
             assertThatThrownBy(() -> patient.get("/v1/things", Thing.class)).hasMessageContaining("gave up");

@@ -66,9 +66,11 @@ class AnyHourTest {
 
             assertThat(local(now)).isBetween(start, end.minusHours(7));
             assertThat(CrewSetup.DAILY_SLOT_STARTS.stream()
-                            .flatMap(time -> Stream.of(start.with(time), start.with(time).plusDays(1))))
+                            .flatMap(time ->
+                                    Stream.of(start.with(time), start.with(time).plusDays(1))))
                     .as("the slots at %s", local(now))
-                    .anyMatch(slot -> slot.isBefore(end) && slot.plus(CrewSetup.SLOT).isAfter(start));
+                    .anyMatch(slot ->
+                            slot.isBefore(end) && slot.plus(CrewSetup.SLOT).isAfter(start));
         }
     }
 
@@ -83,7 +85,8 @@ class AnyHourTest {
         String minute = LocalTime.of(time.getHour(), time.getMinute()).toString();
         return hours.path("exceptions")
                 .valueStream()
-                .filter(day -> day.path("date").asString().equals(time.toLocalDate().toString()))
+                .filter(day ->
+                        day.path("date").asString().equals(time.toLocalDate().toString()))
                 .flatMap(day -> day.path("openings").valueStream())
                 .anyMatch(opening -> opening.path("from").asString().compareTo(minute) <= 0
                         && opening.path("to").asString().compareTo(minute) > 0);

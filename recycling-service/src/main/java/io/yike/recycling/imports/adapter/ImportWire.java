@@ -8,9 +8,9 @@ import io.yike.contracts.recycling.model.RecyclingImportOptionJson;
 import io.yike.contracts.recycling.model.RecyclingImportQuestionJson;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.wire.Wire;
-import io.yike.tables.wire.TableReadings;
 import io.yike.tables.lists.ImportQuestion;
 import io.yike.tables.lists.ImportQuestion.Option;
+import io.yike.tables.wire.TableReadings;
 
 /// Maps the report of an import to its API type.
 final class ImportWire {
