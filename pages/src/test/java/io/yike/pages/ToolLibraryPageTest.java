@@ -32,9 +32,6 @@ class ToolLibraryPageTest extends PageTest {
     private static final List<String> CATEGORIES =
             List.of("Carpentry/Woodworking", "Plumbing", "Gardening/Landscape", "Electrical");
     private static final String PHOTO = "01937f3c-6f4e-7a10-8f6b-0f0f3d1c2a02";
-    private static final String LOAN = """
-            {'bookingId': 'l%s', 'facilityId': 'f', 'state': 'in_use', 'end': '%s', 'start': '%s', 'residentName': 'Ana',
-             'lines': [{'resourceId': 't%1$s', 'units': [{'unitId': 'a%1$s', 'out': true}]}]}""";
 
     private final List<String> searches = new CopyOnWriteArrayList<>();
     private FakeRecycling api;
@@ -101,7 +98,7 @@ class ToolLibraryPageTest extends PageTest {
     void theWeekFoldsTheRowsOfManyLoans() {
         stock(200);
         String loans = IntStream.rangeClosed(1, 141)
-                .mapToObj(number -> LOAN.formatted(number, Instant.now().plusSeconds(86_400), Instant.now()))
+                .mapToObj(ToolLibraryPageTest::runningLoan)
                 .collect(Collectors.joining(","));
         platform.handlers.put(
                 "GET /v1/bookings",
@@ -293,5 +290,11 @@ class ToolLibraryPageTest extends PageTest {
         new FakeMap().serve(page);
         page.navigate(platform.uri() + path);
         return page;
+    }
+
+    private static String runningLoan(int number) {
+        return """
+                {'bookingId': 'l%s', 'facilityId': 'f', 'state': 'in_use', 'end': '%s', 'start': '%s', 'residentName': 'Ana',
+                 'lines': [{'resourceId': 't%1$s', 'units': [{'unitId': 'a%1$s', 'out': true}]}]}""".formatted(number, Instant.now().plusSeconds(86_400), Instant.now());
     }
 }

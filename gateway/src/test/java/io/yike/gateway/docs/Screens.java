@@ -57,7 +57,8 @@ final class Screens {
                 .forEach(visit -> screens.add(visit.group(1) + Objects.requireNonNullElse(visit.group(2), "")));
         SIDEBAR.matcher(Files.readString(PAGES.resolve("city/frame/pages.js")))
                 .results()
-                .flatMap(section -> KEY.matcher(section.group(1)).results())
+                .map(section -> Objects.requireNonNull(section.group(1)))
+                .flatMap(keys -> KEY.matcher(keys).results())
                 .forEach(key -> screens.add("/city/" + key.group()));
         // The modules that the resident's pages share link to the views of several pages.
         screens.removeIf(screen -> !GUIDES.containsKey(appOf(screen)) || screen.matches("/resident/[a-z-]+"));
