@@ -3,6 +3,7 @@
 /** @type {typeof import('./zh.js').default} */
 export default {
   coupons: 'Coupons',
+  beforeCoupon: total => `Total before coupons: ${total}`,
   take: 'Take',
   takeIt: offer => `Take: ${offer}`,
   logInToTake: 'Log in to take',

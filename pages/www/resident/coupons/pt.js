@@ -5,6 +5,7 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   coupons: 'Cupões',
+  beforeCoupon: total => `Total antes de cupões: ${total}`,
   take: 'Obter',
   takeIt: offer => `Obter: ${offer}`,
   logInToTake: 'Entrar para obter',

@@ -1,6 +1,7 @@
 /// Chinese texts. en.js has the same keys.
 export default {
   coupons: '优惠券',
+  beforeCoupon: (/** @type {string} */ total) => `用券前合计 ${total}`,
   take: '领取',
   takeIt: (/** @type {string} */ offer) => `领取：${offer}`,
   logInToTake: '登录领取',

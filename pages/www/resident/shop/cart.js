@@ -2,6 +2,8 @@
 import { html, icon, nothing, showToast } from '../../shared/render.js';
 import './sheet-styles.js';
 import { formatMoney } from '../../shared/i18n.js';
+import { availableCoupons, isLoadingCoupons } from '../coupons/mine.js';
+import { texts as couponTexts } from '../coupons/texts.js';
 import { basket, saveBasket, chooseFulfilment, pieceCount, basketTotal, scope } from './basket.js';
 import { belowMinimumBy, feeNote, totalToPay } from './cart-total.js';
 import { deliveryFee } from './catalogue.js';
@@ -51,10 +53,13 @@ const heading = () =>
     <button class="plain" @click=${clear}>${texts.clear}</button>
   </div>`;
 
-/** The button leads to one order, so it has no amount if the cart makes several. */
+/** The button names only what checkout will charge: one order's total, and no coupon may lower it. */
 function checkOutButton() {
-  const toPay = !orderPosition() && totalToPay();
-  return html`<button class="go big end" @click=${checkOut}>
+  const total = !orderPosition() && !isLoadingCoupons() && totalToPay();
+  const hasCoupon = availableCoupons().length > 0;
+  const toPay = !hasCoupon && total;
+  const note = hasCoupon && total ? html`<p><b>${couponTexts.beforeCoupon(formatMoney(total))}</b></p>` : nothing;
+  return html`${note}<button class="go big end" @click=${checkOut}>
     <span class=${toPay ? 'grow' : ''}>${texts.checkOut} ${orderPosition()}</span
     >${toPay ? formatMoney(toPay) : nothing}
   </button>`;

@@ -86,6 +86,21 @@ class CouponPageTest extends PageTest {
         assertOrdered("s1", "k1", 5400);
     }
 
+    @Test
+    void theCartsButtonNamesNoAmountThatACouponWillLower() {
+        api.lists("/v1/coupons", coupon("available", "s1"));
+        Page phone = open("/resident/shop/");
+        press(phone, "Add to cart: Rice");
+        press(phone, "Add one more: Rice");
+        phone.locator(".cart .contents").click();
+
+        assertThat(phone.locator("dialog")).containsText("Total before coupons: ¥64.00");
+        assertThat(phone.locator("dialog .end")).hasText("Check out");
+        check(phone, "coupon-cart");
+        phone.locator("dialog .end").click();
+        assertThat(phone.locator(".end button")).containsText("¥54.00");
+    }
+
     /// The list of stores does not have this one.
     @Test
     void namesTheQuotedStoreInEnglishAndSaysWhatAMissingPieceCostsOfTheDiscount() {
