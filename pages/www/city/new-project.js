@@ -2,7 +2,7 @@
 import { requestWithRetry, now } from '../shared/api.js';
 import { openFormDialog, runAction } from '../shared/forms.js';
 import { localDate, addDays } from '../shared/i18n.js';
-import { projects } from './missing/data.js';
+import { projects } from './projects.js';
 import { texts } from './plans/texts.js';
 
 /**

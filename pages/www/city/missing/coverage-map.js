@@ -13,10 +13,10 @@ import {
   chosenGap,
   chosenPoint,
   hasLayer,
-  pointParameter,
   setView,
   spaces,
 } from './data.js';
+import { pointParameter } from '../projects.js';
 import { letterOf, pointsOf } from './figures.js';
 import { homesInView, homesLayer } from './homes.js';
 import { cornersOf, isFarOut, mapFigure, unmappedLines } from './map-figure.js';

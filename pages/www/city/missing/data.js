@@ -1,8 +1,9 @@
 /// The data of the coverage view, and the query that the URL describes.
 import { requestJson, sendRequest } from '../../shared/api.js';
-import { fetchAll, pageOf } from '../../shared/lists.js';
+import { pageOf } from '../../shared/lists.js';
 import { navigate, urlState, viewLink } from '../../shared/url-state.js';
 import { polled, polledByKey } from '../../shared/polling.js';
+import { pointParameter } from '../projects.js';
 import { withDistinctNames } from './figures.js';
 import { texts } from './texts.js';
 
@@ -76,8 +77,6 @@ export const spaces = polled(
   async () => (await parseUnlessUnchanged(await sendRequest('GET', '/v1/spaces'))).items,
   30,
 );
-/** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').CityProject[]>} */
-export const projects = polled(() => fetchAll('/v1/projects', 25), 10);
 
 /** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').OutletImport[]>} */
 export const imports = polled(async () => (await requestJson('GET', pageOf('/v1/outlet-imports', 1))).items, 600);
@@ -156,8 +155,6 @@ export function chosenPoint() {
   const [lat = NaN, lng = NaN] = (urlState().at ?? '').split(',').map(Number);
   return Number.isFinite(lat) && Number.isFinite(lng) ? { lat, lng } : undefined;
 }
-/** @param {Point} point */
-export const pointParameter = ({ lat, lng }) => `${lat.toFixed(6)},${lng.toFixed(6)}`;
 
 /**
  * @param {Unmet[]} unmet

@@ -6,7 +6,8 @@ import { html, icon, live, nothing, showToast, svg } from '../../shared/render.j
 import { kindName } from '../../shared/rules.js';
 import { startProject } from '../new-project.js';
 import { placeName } from '../place-names.js';
-import { chosenGap, pointParameter, projects, setView } from './data.js';
+import { pointParameter, projects } from '../projects.js';
+import { chosenGap, setView } from './data.js';
 import { letterOf, percentOf } from './figures.js';
 import { select } from './filters.js';
 import { focusPanel, foldedSection, formatNumber, nameOfPlace } from './parts.js';

@@ -9,7 +9,8 @@ import { kindName } from '../../shared/rules.js';
 import { localDate } from '../../shared/i18n.js';
 import { dataTable, formatCount, noValue, stateChip } from '../../shared/table/table.js';
 import { placeName } from '../place-names.js';
-import { pointParameter, casesOf, cellsOf } from './data.js';
+import { pointParameter } from '../projects.js';
+import { casesOf, cellsOf } from './data.js';
 import { nameOfPlace } from './parts.js';
 import { texts } from './texts.js';
 

@@ -7,7 +7,7 @@ import { html, nothing } from '../../shared/render.js';
 import { kindName, rulebook } from '../../shared/rules.js';
 import { localDate, formatLongDay } from '../../shared/i18n.js';
 import { actionsColumn, dataTable, formatCount, noValue, stateChip } from '../../shared/table/table.js';
-import { pointParameter, projects } from '../missing/data.js';
+import { pointParameter, projects } from '../projects.js';
 import { satisfactionText } from './satisfaction.js';
 import { texts } from './texts.js';
 import { openWishes, wishesTable } from './wishes.js';

@@ -21,6 +21,7 @@ import { callButton, recordMap, titledCard } from '../../records/layout.js';
 import { itemCount, paymentText } from '../state.js';
 import { texts as listTexts } from '../texts.js';
 import { accessLog } from './access-log.js';
+import { moneyRow } from './money-row.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./order.js').OrderRecord} OrderRecord */
@@ -40,17 +41,6 @@ const routing = lazyView(
   () => import('./routing.js'),
   () => /** @type {unknown} */ (''),
 );
-
-/**
- * @param {string} label
- * @param {Money} amount
- * @param {string} [more] additional CSS classes
- */
-export const moneyRow = (label, amount, more = '') =>
-  html`<div class=${more}>
-    <dt>${label}</dt>
-    <dd>${formatMoney(amount)}</dd>
-  </div>`;
 
 /**
  * A line as it was packed, and its substitute.

@@ -5,7 +5,7 @@ import { commonTexts, errorMessage, formatCode, formatMoney, UserError } from '.
 import { lineNameOf } from '../../../shared/names.js';
 import { polledByKey } from '../../../shared/polling.js';
 import { html, live, nothing, redraw } from '../../../shared/render.js';
-import { moneyRow } from './cards.js';
+import { moneyRow } from './money-row.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./order.js').OrderRecord} OrderRecord */
