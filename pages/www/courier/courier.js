@@ -169,7 +169,7 @@ async function startCourierApp(person) {
 
 addEventListener('hashchange', redraw);
 onWake(() => {
-  if (!document.hidden) refreshTrip().catch(() => {});
+  if (trip.id && !document.hidden) refreshTrip().catch(() => {});
 });
 keepDeviceReady({ rings: true });
 setTitle(courierTexts.title);

@@ -72,7 +72,7 @@ function bar(name) {
     <nav class="tabs" aria-label=${commonTexts.pages}>
       ${TABS.filter(
         ([hash, , each]) =>
-          hash === tab || (facilityState.isOperator ? OPERATOR_TABS.includes(hash) : !emptyParts()[each]),
+          hash === tab || ((!facilityState.isOperator || OPERATOR_TABS.includes(hash)) && !emptyParts()[each]),
       ).map(
         ([hash, iconName, each]) =>
           html` <a href=${hash} aria-current=${tab === hash ? 'page' : nothing}
