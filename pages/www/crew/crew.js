@@ -299,7 +299,7 @@ addEventListener('hashchange', () => {
   redraw();
 });
 onWake(() => {
-  if (!document.hidden) refreshRoute().catch(() => {});
+  if (route.id && !document.hidden) refreshRoute().catch(() => {});
 });
 keepDeviceReady({ rings: false });
 setTitle(texts.title);

@@ -29,6 +29,9 @@ const showSecret = (secret, more) =>
     run: async () => {},
   });
 
+/** The form lists the event families, so it must not open before they are known. */
+const isLoadingTypes = () => !eventTypes().value && !eventTypes().error;
+
 /** The event families that a platform can receive. Single types can be typed in. */
 const eventFamilies = () => [
   ...new Set(
@@ -182,7 +185,9 @@ function card(endpoint) {
       </button>
       <a class="button" href=${viewLink({ view: '', endpoint: id }, {})}>${texts.itsRecords}</a>
       <button @click=${() => rotateSecret(endpoint)}>${icon('key')}${texts.newSecret}</button>
-      <button @click=${() => runAction(`edit ${id}`, () => edit(endpoint))}>${texts.change}</button>
+      <button ?disabled=${isLoadingTypes()} @click=${() => runAction(`edit ${id}`, () => edit(endpoint))}>
+        ${texts.change}
+      </button>
       <button class="plain" @click=${() => remove(endpoint)}>${texts.remove}</button>
     </div>
   </li>`;
@@ -190,12 +195,11 @@ function card(endpoint) {
 
 export function endpointsPage() {
   const { value } = endpoints();
-  eventTypes();
   return html`<main>
     ${failingNotes()}
     <div class="row wrap">
       <p class="grow soft">${texts.endpointsAre}</p>
-      <button class="go" @click=${add}>${icon('plus')}${texts.newEndpoint}</button>
+      <button class="go" ?disabled=${isLoadingTypes()} @click=${add}>${icon('plus')}${texts.newEndpoint}</button>
     </div>
     ${
       value?.length

@@ -5,17 +5,7 @@ import { nameOf } from '../../shared/names.js';
 import { html, nothing, redraw } from '../../shared/render.js';
 import { kindName } from '../../shared/rules.js';
 import { memoized } from '../parts.js';
-import {
-  casesOf,
-  CELL_DEGREES,
-  cellOf,
-  cellsOf,
-  chosenGap,
-  chosenPoint,
-  hasLayer,
-  setView,
-  spaces,
-} from './data.js';
+import { casesOf, CELL_DEGREES, cellOf, cellsOf, chosenGap, chosenPoint, hasLayer, setView, spaces } from './data.js';
 import { pointParameter } from '../projects.js';
 import { letterOf, pointsOf } from './figures.js';
 import { homesInView, homesLayer } from './homes.js';

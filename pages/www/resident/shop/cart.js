@@ -60,9 +60,9 @@ function checkOutButton() {
   const toPay = !hasCoupon && total;
   const note = hasCoupon && total ? html`<p><b>${couponTexts.beforeCoupon(formatMoney(total))}</b></p>` : nothing;
   return html`${note}<button class="go big end" @click=${checkOut}>
-    <span class=${toPay ? 'grow' : ''}>${texts.checkOut} ${orderPosition()}</span
-    >${toPay ? formatMoney(toPay) : nothing}
-  </button>`;
+      <span class=${toPay ? 'grow' : ''}>${texts.checkOut} ${orderPosition()}</span
+      >${toPay ? formatMoney(toPay) : nothing}
+    </button>`;
 }
 
 function groupedContents() {
