@@ -31,6 +31,7 @@ test('the last noun of a Chinese name decides, but not a flavour, a brand or a g
     山东苹果5斤: 'fruit',
     苹果脆脆乐: '',
     面包机: '',
+    '小布丁 @ 雪糕': 'ice',
     玩具水壶: 'toys',
   });
 });

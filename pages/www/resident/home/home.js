@@ -211,7 +211,10 @@ function orderAgainRow() {
 
 function popularRow() {
   const popular = productsOf(cachedGet(popularPath()));
-  const onSale = popular.filter(product => !isSoldOut(product) && !product.ageRestricted && isNew(product));
+  // Specials have their own row.
+  const onSale = popular.filter(
+    product => !isSoldOut(product) && !product.ageRestricted && isNew(product) && !eachSpecial([product]).length,
+  );
   const failure = !popular.length && loadErrorOf(popularPath());
   return failure
     ? errorNote(failure, () => refresh())

@@ -197,7 +197,9 @@ export function guesser(vocabularies, categoryWords = {}) {
     const ofCategory = listed.every(word => word.picture === first.picture && word.sign !== '#') ? first : undefined;
     const ofName = readers.map(each => each.inName(name)).find(Boolean);
     // "Peach" among the drinks is a drink, and "Chicken" among the pet food is for pets.
-    const isOverruled = ofCategory?.sign === '!' || (ofName?.sign === '~' && ofCategory?.sign === '');
+    // Ice creams are named after any other food.
+    const isFlavour = ofName?.sign === '~' || (ofName?.isFood && ofCategory?.picture.split('/')[0] === 'ice');
+    const isOverruled = ofCategory?.sign === '!' || (isFlavour && ofCategory?.sign === '');
     const picture = (isOverruled ? ofCategory : ofName)?.picture ?? ofLanguageFile(category) ?? ofCategory?.picture;
     return coloured(picture ?? 'none', name);
   };

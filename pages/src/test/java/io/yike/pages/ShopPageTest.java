@@ -580,7 +580,7 @@ class ShopPageTest extends PageTest {
                 product("小布丁", "", size("lolly", "小布丁", "", 200)).replace("乳品烘焙", "雪糕"));
         Page phone = open("/resident/shop/", DOOR);
 
-        assertThat(phone.locator(".ware:has([href$='#box']) .opener")).hasText("冻牛腩");
+        assertThat(phone.locator(".ware:has([href$='#meat']) .opener")).hasText("冻牛腩");
         assertThat(phone.locator(".ware:has([href$='#ice']) .opener")).hasText("小布丁");
         screenshot(phone, "frozen-goods");
     }

@@ -124,7 +124,8 @@ class SpecialPricesPageTest extends PageTest {
                 "en",
                 "guest home={\"address\":\"Lake Road 3\",\"point\":{\"lat\":31.23,\"lng\":121.47}}");
         assertThat(phone.locator(".shelf:has(h2:text('Specials')) .discount")).hasText(new String[] {"−17%", "−33%"});
-        assertThat(phone.locator(".shelf:first-of-type .former")).hasCount(2);
+        assertThat(phone.locator(".shelf .former")).hasCount(2);
+        assertThat(phone.locator(".shelf .opener")).hasText(new String[] {"Toast", "Whole milk", "Pork belly"});
         screenshot(phone, "special-home", true);
 
         phone.waitForRequest(

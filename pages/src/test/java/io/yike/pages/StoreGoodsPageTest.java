@@ -136,7 +136,7 @@ class StoreGoodsPageTest extends PageTest {
         press(page, "加回库存");
         page.locator("dialog .go").click();
 
-        assertThat(page.locator(".toast")).containsText("商品已恢复库存，请稍后在“营业”中办理退款");
+        assertThat(page.locator(".toast")).containsText("商品已恢复库存，请稍后在“经营”中办理退款");
         assertThat(page.getByText("加回库存")).hasCount(0);
     }
 
