@@ -14,9 +14,12 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.annotation.DirtiesContext.ClassMode;
 import tools.jackson.databind.JsonNode;
 
 /// From a map and one number to gaps, sites and a project.
+@DirtiesContext(classMode = ClassMode.BEFORE_CLASS) // The tests count outlets, so they need a city of their own.
 class GapMapIT extends MappedCityTestBase {
 
     private static final String QUERY = "category=supermarket&minutes=8";

@@ -32,16 +32,17 @@ class ShoppingJourneyIT {
 
         assertThat(phone.locator(".when")).containsText("Arrives by");
         assertThat(Browsers.obstacles(Browsers.scrolledToEnd(phone))).isEmpty();
+        // A simulated store and courier finish the order within seconds, so the slow steps come before it.
+        var clerk = demo.visit("clerk", 1024, "en-GB");
+        awaitCached(phone, "/resident/order/");
         button(phone, "Place order").click();
         assertThat(phone.locator(".steps")).containsText("Ordered");
-        acceptAll(demo.visit("clerk", 1024, "en-GB"), phone.locator(".digits"));
+        acceptAll(clerk, phone.locator(".digits"));
 
         assertThat(phone.locator(".digits")).hasText(CODE);
-        assertThat(Browsers.obstacles(phone)).isEmpty();
-        var code = phone.locator(".digits").innerText();
-
-        awaitCached(phone, "/resident/order/");
         phone.context().setOffline(true);
+        var code = phone.locator(".digits").innerText();
+        assertThat(Browsers.obstacles(phone)).isEmpty();
         phone.reload();
         assertThat(phone.locator(".digits")).hasText(code);
         phone.context().setOffline(false);
