@@ -108,7 +108,7 @@ async function importFile(upload) {
   const options = query();
   state.finished = 0;
   // No item goes on sale before its category's restriction is saved.
-  if (shown) for (const branch of activeBranches()) await saveAnswers(branch.id, asFile(shown));
+  if (shown) for (const branch of activeBranches()) await saveAnswers(branch.id, asFile(shown), true);
   return withProgress(() => requestJson('POST', `/v1/chains/${chain.id}/imports?${options}`, upload), upload.key);
 }
 

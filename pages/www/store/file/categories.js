@@ -1,5 +1,5 @@
 /// Asks about the new categories that look restricted. Importing confirms that the others are not.
-import { requestWithRetry } from '../../shared/api.js';
+import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { html, nothing } from '../../shared/render.js';
 import { categoryFields, isForAdults, restrictionField, settingOf } from '../categories/fields.js';
 import { texts } from './texts.js';
@@ -80,10 +80,21 @@ export function otherCategories(dryRun, onChange) {
  * Saves the answers. This precedes the import, so that no item is on sale without its restriction.
  * @param {string} storeId
  * @param {ItemImport} dryRun
+ * @param {boolean} [isOfChain] a chain's answers replace no setting that a branch has made
  */
-export async function saveAnswers(storeId, dryRun) {
-  const items = newCategories(dryRun)
+export async function saveAnswers(storeId, dryRun, isOfChain = false) {
+  let items = newCategories(dryRun)
     .filter(category => category.ageRestricted !== undefined || category.picture || category.shownAs || category.hidden)
     .map(settingOf);
+  if (isOfChain && items.length) {
+    /** @type {{items: import('../../types.js').StoreCategory[]}} */
+    const stored = await requestJson('GET', `/v1/stores/${storeId}/categories`);
+    items = items.flatMap(answer => {
+      const own = stored.items.find(({ name }) => name === answer.name);
+      if (!own) return answer;
+      const { picture = answer.picture, shownAs = answer.shownAs, hidden = answer.hidden } = own;
+      return own.licence || own.ageRestricted !== undefined ? [] : { ...answer, picture, shownAs, hidden };
+    });
+  }
   if (items.length) await requestWithRetry('PUT', `/v1/stores/${storeId}/categories`, { items });
 }

@@ -1,5 +1,6 @@
 package io.yike.order;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
@@ -124,6 +125,21 @@ class ProgrammeMembersIT extends ProgrammeJourney {
         assertThat(fen(member(programmeId, "王秀兰"), "subsidy")).isEqualTo(800);
         assertThat(member(programmeId, "王秀兰").path("household").asString()).isEqualTo("3-201");
         assertThat(member(programmeId, "赵桂芳").has("card")).isFalse();
+    }
+
+    @Test
+    void aChainDoesNotSeeTheProgrammeOfItsBranchsCounterOrder() {
+        theCanteenIsOpen();
+        UUID programmeId = programme(meals());
+        String card =
+                expect(201, asPlatform().post(members(programmeId), wang())).text("/card");
+        UUID orderId = served(card, "lunch");
+        stores.stubFor(
+                get(urlPathEqualTo("/v1/stores")).willReturn(okJson("{\"items\": [{\"id\": \"" + STORE + "\"}]}")));
+        ApiClient chain = api.as(Tokens.caller(Role.CHAIN, "chain:" + UUID.randomUUID()));
+
+        assertThat(expect(200, chain.get("/v1/orders/" + orderId)).body())
+                .doesNotContain(programmeId.toString(), platformId.toString());
     }
 
     @Test

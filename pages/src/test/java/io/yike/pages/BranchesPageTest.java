@@ -182,6 +182,34 @@ class BranchesPageTest extends PageTest {
         assertThat(keys).containsExactly(keys.getFirst(), keys.getFirst());
     }
 
+    @Test
+    void aCataloguesAnswersLeaveABranchsOwnAgeLimit() {
+        String result = """
+                {'accepted': 1, 'changes': {'added': 1, 'absent': 0, 'priceMoves': 0, 'categories': [{'name': 'Chilled'}]}}""";
+        api.stub("POST /v1/chains/7/import-trials", result);
+        api.stub("POST /v1/chains/7/imports", result);
+        api.stub(
+                "GET /v1/stores/s1/categories",
+                "{'items': [{'name': 'Chilled', 'licence': 'alcohol', 'ageRestricted': true}]}");
+        List<String> saved = new CopyOnWriteArrayList<>();
+        for (String store : List.of("s0", "s1")) {
+            platform.stubs.put("PUT /v1/stores/" + store + "/categories", _ -> {
+                saved.add(store);
+                return json("{'items': []}");
+            });
+        }
+        platform.handlers.put(
+                "GET /v1/stores", _ -> json("{'items': [%s]}".formatted(joined(2, BranchesPageTest::branch))));
+        api.stub("GET /v1/stores/s0/categories", "{'items': []}");
+        Page page = open("/store/?view=catalogue", 1280, "en-GB");
+
+        upload(page);
+        page.locator("dialog button.go").click();
+
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        assertThat(saved).containsExactly("s0");
+    }
+
     @ParameterizedTest
     @CsvSource({"en-GB, 1280", "zh-CN, 390"})
     void closesAllBranchesOnOneDayAndSendsNothingElse(String locale, int width) {

@@ -104,6 +104,23 @@ class ChainCatalogueIT {
     }
 
     @Test
+    void asksAboutACategoryThatOnlyTheFirstBranchHasAnswered() {
+        UUID first = branch("001");
+        branch("002");
+        Map<String, Object> answer = Map.of("name", "Chilled", "ageRestricted", true);
+        ApiResponse saved = chain.put("/v1/stores/" + first + "/categories", Map.of("items", List.of(answer)));
+        assertThat(saved.status()).as(saved.body()).isEqualTo(200);
+
+        JsonNode categories = chain.post(
+                        path + "/import-trials", "sku,name,price,category\nmilk,Milk,1000,Chilled\n", "text/csv")
+                .json()
+                .at("/changes/categories");
+
+        assertThat(categories.findValuesAsString("name")).containsExactly("Chilled");
+        assertThat(categories.path(0).has("answered")).isFalse();
+    }
+
+    @Test
     void readsAStockColumnForEachBranch() {
         UUID first = branch("001");
         UUID second = branch("002");

@@ -284,7 +284,7 @@ class OrderViews {
                 .trackingUrl(trackingLinks.urlFor(order, caller))
                 .sandbox(testRun(order.agreement().testRun()));
         // A store sees a subsidy but never its programme, even for an order that it took at its counter.
-        if (!caller.has(Role.STORE)) {
+        if (!caller.has(Role.STORE) && !(caller.has(Role.CHAIN) && isCallerTheCounter(order, caller))) {
             view.platformId(order.platformId()).programmeId(order.agreement().programmeId());
         }
         order.state().findNextStore().ifPresent(store -> view.nextStore(NextStoreViews.view(order, store)));

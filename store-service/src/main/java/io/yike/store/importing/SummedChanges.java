@@ -3,6 +3,7 @@ package io.yike.store.importing;
 import io.yike.store.importing.ImportReport.Changes;
 import io.yike.store.importing.ImportReport.Doubts;
 import io.yike.store.importing.ImportReport.SaleForecast;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,7 @@ public final class SummedChanges {
                 sum(all, Changes::absent),
                 sum(all, Changes::priceMoves),
                 first(all, Changes::prices, move -> move, SHOWN),
-                first(parts(all, Changes::categories), list -> list, ImportReport.Category::name, SHOWN),
+                categories(all),
                 all.getFirst().waived(),
                 new Doubts(
                         listsAllDoubts ? firstDoubts.size() : sum(doubts, Doubts::count),
@@ -50,6 +51,15 @@ public final class SummedChanges {
                         first(differences, ItemDifferences.Summary::first, ItemDifferences.Difference::sku, SHOWN),
                         sum(differences, ItemDifferences.Summary::dropped),
                         first(differences, ItemDifferences.Summary::droppedNames, name -> name, SHOWN)));
+    }
+
+    /// A category counts as answered only if every branch has answered it.
+    private static List<ImportReport.Category> categories(List<Changes> all) {
+        List<ImportReport.Category> unansweredFirst = parts(all, Changes::categories).stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(category -> category.answered() != null))
+                .toList();
+        return first(unansweredFirst, List::of, ImportReport.Category::name, SHOWN);
     }
 
     private static <T> List<T> parts(List<Changes> all, Function<Changes, @Nullable T> part) {
