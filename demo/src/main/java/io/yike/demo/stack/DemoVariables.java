@@ -86,7 +86,8 @@ record DemoVariables(
         }
         if (Set.of(Service.STORE, Service.DISPATCH, Service.RECYCLING).contains(service)) {
             variables.put("YIKE_STREETS", streets);
-            variables.put("YIKE_ROUTING_ENGINE", "built-in");
+            // A courier's app draws the route, so its distance and pay must follow the same streets.
+            variables.put("YIKE_ROUTING_ENGINE", service == Service.DISPATCH ? "streets" : "built-in");
         }
         if (service.takesPayments()) {
             variables.put(

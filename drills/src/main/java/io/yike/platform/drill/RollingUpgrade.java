@@ -172,6 +172,8 @@ final class RollingUpgrade extends Drill {
                     return;
                 }
                 variables.putAll(UPGRADE_SETTINGS);
+                // That release has no street graph.
+                variables.replace("YIKE_ROUTING_ENGINE", "streets", "built-in");
                 variables.computeIfPresent(
                         "YIKE_DB_URL", (_, url) -> url + (url.contains("?") ? "&" : "?") + PREPARED_URL);
                 if (PAUSED.stream().anyMatch(service -> instance.equals(Service.instance(service, 1)))) {
