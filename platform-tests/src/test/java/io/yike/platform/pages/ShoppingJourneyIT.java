@@ -65,13 +65,12 @@ class ShoppingJourneyIT {
         link(phone, "取消订单").click();
         assertThat(phone.locator(".bill")).containsText("无需支付");
         assertThat(Browsers.obstacles(phone)).isEmpty();
-        button(phone, "取消订单").click();
-        // The page asks again if the shop has raised the fee meanwhile by accepting or packing the order.
-        Locator confirm = button(phone, "确认取消");
-        Locator cancelled = phone.locator(".steps");
-        confirm.or(cancelled).waitFor();
-        if (confirm.isVisible()) {
-            confirm.click();
+        // The fee rises as the order is accepted, packed and picked up. Each rise can refuse a tap and ask again.
+        Locator cancel = button(phone, "取消").and(phone.locator(".hot:enabled"));
+        Locator orderPage = phone.locator(".steps");
+        for (int taps = 0; taps < 8 && !orderPage.isVisible(); taps++) {
+            cancel.click();
+            cancel.or(orderPage).first().waitFor();
         }
 
         assertThat(phone.locator("main")).containsText("已取消");
