@@ -114,16 +114,21 @@ final class ComposeFaults extends ContainerDrill {
             run.await("the engine starts PostgreSQL", STARTS_WITHIN, () -> isRunning(city, "postgres"));
         }
         city.docker("stop", city.container("postgres"));
-        String since = "--since=" + run.now();
         for (var service : Service.withUris()) {
             run.await(service.id + " logs that it waits, or has started", STARTS_WITHIN, () -> {
                 run.sleep(Duration.ofSeconds(2));
-                return city.docker("logs", since, city.container(service.id)).contains("Waiting for PostgreSQL")
-                        || isHealthy(city, service.id);
+                return waitsOrHasStarted(city, service.id);
             });
         }
         city.docker("start", city.container("postgres"));
         resume(run);
+    }
+
+    /// A service that reached PostgreSQL before it stopped finishes its start, but is not healthy without it.
+    private static boolean waitsOrHasStarted(ComposeCity city, String part) throws IOException, InterruptedException {
+        String since = "--since=" + city.inspect(part, "{{.State.StartedAt}}");
+        String log = city.docker("logs", since, city.container(part));
+        return log.contains("Waiting for PostgreSQL") || log.contains("Application in ");
     }
 
     private static void restore(DrillRun run, ComposeCity city) throws Exception {
