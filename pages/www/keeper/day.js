@@ -1,10 +1,11 @@
 /// One day as a list: first what needs the keeper's action, then the bookings in time order.
 import { now } from '../shared/api.js';
-import { redraw, html, icon, live, nothing, repeat } from '../shared/render.js';
+import { redraw, html, icon, live, loading, nothing, repeat } from '../shared/render.js';
 import { linePlaceholder, lazyView } from '../shared/lazy.js';
 import { scanButton } from '../shared/camera-scan.js';
 import { formatTime, localDate, formatDay, addDays, startOfDay, formatMoney, commonTexts } from '../shared/i18n.js';
 import { resourceIllustration } from '../shared/resource-picture.js';
+import { topDown } from '../shared/top-down.js';
 import { heldDepositOf, isCashDeposit, isRunning } from './actions.js';
 import { addToLoan, draft } from './desk/draft.js';
 import { isLendable, isRenewable, normalizeText, unitWithLabel } from './desk/shelf.js';
@@ -22,6 +23,7 @@ const ENDED_STATES = ['completed', 'expired', 'refused', 'cancelled', 'no_show']
 const lock = lazyView(() => import('./lock/lock.js'), linePlaceholder);
 const desk = lazyView(() => import('./desk/loan.js'), linePlaceholder);
 const visitCards = lazyView(() => import('./visits/card.js'), linePlaceholder);
+const sections = topDown();
 
 let search = '';
 let isAllShown = false;
@@ -319,82 +321,86 @@ export function dayPage(day = today(), links = nothing) {
   const clearSearch = () => {
     search = '';
   };
+  const urgentLists = () => {
+    // They load after the day's bookings, and would push those down.
+    if (!facilityState.hasAllLists) loading.uses++;
+    return html`${facilityState.unsent.length ? lock(({ unsentPart }) => unsentPart(facilityState.unsent)) : nothing}
+    ${section(texts.waiting, 'waiting', waiting)}
+    ${visits.length ? visitCards(({ visitsPart }) => visitsPart(visits)) : nothing}`;
+  };
+  const otherLists = () =>
+    html`${
+      withOpenDeposit.length
+        ? html`<section class="stack" aria-labelledby="deposits">
+            <h2 id="deposits">${texts.deposits}</h2>
+            <ul class="card list">
+              ${withOpenDeposit.map(
+                each =>
+                  html`<li>
+                    <span class="grow"><b>${bookingLabel(each)}</b><small>${residentLabel(each)}</small></span
+                    ><a class="button" href="#/booking/${each.bookingId}">${texts.look}</a>
+                  </li>`,
+              )}
+            </ul>
+          </section>`
+        : nothing
+    }
+    ${section(toEnd.every(isToolBooking) ? texts.comingBack : texts.states.in_use, 'back', toEnd)}
+    ${section(
+      isToday ? texts.comingUp : formatDay(day),
+      'due',
+      shown,
+      due.length > shown.length
+        ? html`<button
+            @click=${() => {
+              isAllShown = true;
+              redraw();
+            }}
+          >
+            ${texts.showAll(due.length)}
+          </button>`
+        : nothing,
+    )}
+    ${
+      facilityState.bookings === null || !(facilityState.hasAllLists || open.length)
+        ? html`<div class="card">
+            <p class="ghost"></p>
+            <p class="ghost"></p>
+          </div>`
+        : open.length || waiting.length || visits.length
+          ? nothing
+          : html`<div class="card empty">
+              ${icon(query ? 'search' : 'check')}
+              <p><b>${query ? texts.nobodyFound : texts.nothingDue}</b></p>
+              <p class="soft">${query ? texts.nobodyFoundWhy : texts.nothingDueYet}</p>
+            </div>`
+    }
+    ${section(texts.outLonger, 'out', out)}
+    ${
+      ended.length
+        ? html`<details
+            .open=${areEndedShown || !!query}
+            @toggle=${(/** @type {Event & {target: HTMLDetailsElement}} */ event) => {
+              areEndedShown = event.target.open;
+              redraw();
+            }}
+          >
+            <summary>${texts.over(ended.length)}</summary>
+            ${
+              areEndedShown || query
+                ? html`<ul class="card list hours">
+                    ${repeat(ended.slice(0, 200), each => each.bookingId, endedRow)}
+                  </ul>`
+                : nothing
+            }
+          </details>`
+        : nothing
+    }
+    ${links}${dayNavigation()}`;
   return html`<main class=${draft.units.length ? 'desk' : 'narrow'}>
     <div class="desk-column">
       ${searchForm()}${query && facilityState.units.size ? desk(({ shelfPart }) => shelfPart(query, clearSearch)) : nothing}${draft.units.length ? desk(({ loanCard }) => loanCard()) : nothing}
     </div>
-    <div class="desk-column">
-      ${facilityState.unsent.length ? lock(({ unsentPart }) => unsentPart(facilityState.unsent)) : nothing}
-      ${section(texts.waiting, 'waiting', waiting)}
-      ${visits.length ? visitCards(({ visitsPart }) => visitsPart(visits)) : nothing}
-      ${
-        withOpenDeposit.length
-          ? html`<section class="stack" aria-labelledby="deposits">
-              <h2 id="deposits">${texts.deposits}</h2>
-              <ul class="card list">
-                ${withOpenDeposit.map(
-                  each =>
-                    html`<li>
-                      <span class="grow"><b>${bookingLabel(each)}</b><small>${residentLabel(each)}</small></span
-                      ><a class="button" href="#/booking/${each.bookingId}">${texts.look}</a>
-                    </li>`,
-                )}
-              </ul>
-            </section>`
-          : nothing
-      }
-      ${section(toEnd.every(isToolBooking) ? texts.comingBack : texts.states.in_use, 'back', toEnd)}
-      ${section(
-        isToday ? texts.comingUp : formatDay(day),
-        'due',
-        shown,
-        due.length > shown.length
-          ? html`<button
-              @click=${() => {
-                isAllShown = true;
-                redraw();
-              }}
-            >
-              ${texts.showAll(due.length)}
-            </button>`
-          : nothing,
-      )}
-      ${
-        facilityState.bookings === null || !(facilityState.hasAllLists || open.length)
-          ? html`<div class="card">
-              <p class="ghost"></p>
-              <p class="ghost"></p>
-            </div>`
-          : open.length || waiting.length || visits.length
-            ? nothing
-            : html`<div class="card empty">
-                ${icon(query ? 'search' : 'check')}
-                <p><b>${query ? texts.nobodyFound : texts.nothingDue}</b></p>
-                <p class="soft">${query ? texts.nobodyFoundWhy : texts.nothingDueYet}</p>
-              </div>`
-      }
-      ${section(texts.outLonger, 'out', out)}
-      ${
-        ended.length
-          ? html`<details
-              .open=${areEndedShown || !!query}
-              @toggle=${(/** @type {Event & {target: HTMLDetailsElement}} */ event) => {
-                areEndedShown = event.target.open;
-                redraw();
-              }}
-            >
-              <summary>${texts.over(ended.length)}</summary>
-              ${
-                areEndedShown || query
-                  ? html`<ul class="card list hours">
-                      ${repeat(ended.slice(0, 200), each => each.bookingId, endedRow)}
-                    </ul>`
-                  : nothing
-              }
-            </details>`
-          : nothing
-      }
-      ${links}${dayNavigation()}
-    </div>
+    <div class="desk-column">${sections(urgentLists, otherLists)}</div>
   </main>`;
 }

@@ -4,6 +4,7 @@ import { lazyView } from '../../shared/lazy.js';
 import { nameOf } from '../../shared/names.js';
 import { html, nothing } from '../../shared/render.js';
 import { dataTable, formatCount, totalsCard, cursorPager, cursorQuery } from '../../shared/table/table.js';
+import { topDown } from '../../shared/top-down.js';
 import { urlState, viewLink } from '../../shared/url-state.js';
 import { averageTime, chosenDay, dayField, punctuality } from '../figures.js';
 import { organisationOptions, overviewOf, recordLink, stores } from '../lists.js';
@@ -26,6 +27,8 @@ const finder = lazyView(
   () => /** @type {import('./table.js').OrderPage | null} */ (null),
 );
 const settled = settledText();
+/** The table waits for its filters, because a long list of stores adds a search field, which can take another line. */
+const tableSection = topDown();
 
 /** @param {Figures} figures */
 const failedCount = ({ cancelled, unfulfilled, returned }) => cancelled + unfulfilled + returned;
@@ -121,34 +124,36 @@ export function ordersPage() {
       ${dayField(day)}
     </div>
     ${wanted === 'all' ? nothing : totals(figures, chosenDay())}
-    ${dataTable({
-      label: texts.sections.orders,
-      source: source ?? undefined,
-      rows,
-      pager,
-      key: order => order.orderId,
-      href: order => recordLink('orders', order.orderId),
-      sort: '-placed',
-      views: /** @type {const} */ (['', 'open', 'completed', 'failed']).map(name => ({
-        name,
-        label: texts.views[name || 'all'],
-        count: counts[name],
-      })),
-      search: { label: texts.numberOrPhone },
-      filters: [
-        {
-          name: 'store',
-          label: texts.store,
-          options: (stores().value ?? [])
-            .map(each => /** @type {const} */ ([each.id, nameOf(each)]))
-            .sort((a, b) => a[1].localeCompare(b[1], undefined, { numeric: true })),
-        },
-        { name: 'type', label: texts.type, options: Object.entries(texts.types) },
-        { name: 'platform', label: texts.platform, options: organisationOptions('platform') },
-      ],
-      empty: { icon: 'bag', text: day ? texts.noOrdersThatDay : texts.noOrders },
-      columns: COLUMNS,
-    })}
+    ${tableSection(() =>
+      dataTable({
+        label: texts.sections.orders,
+        source: source ?? undefined,
+        rows,
+        pager,
+        key: order => order.orderId,
+        href: order => recordLink('orders', order.orderId),
+        sort: '-placed',
+        views: /** @type {const} */ (['', 'open', 'completed', 'failed']).map(name => ({
+          name,
+          label: texts.views[name || 'all'],
+          count: counts[name],
+        })),
+        search: { label: texts.numberOrPhone },
+        filters: [
+          {
+            name: 'store',
+            label: texts.store,
+            options: (stores().value ?? [])
+              .map(each => /** @type {const} */ ([each.id, nameOf(each)]))
+              .sort((a, b) => a[1].localeCompare(b[1], undefined, { numeric: true })),
+          },
+          { name: 'type', label: texts.type, options: Object.entries(texts.types) },
+          { name: 'platform', label: texts.platform, options: organisationOptions('platform') },
+        ],
+        empty: { icon: 'bag', text: day ? texts.noOrdersThatDay : texts.noOrders },
+        columns: COLUMNS,
+      }),
+    )}
     ${text ? html`<p class="soft">${texts.searchMeans}</p>` : nothing}
   </main>`;
 }

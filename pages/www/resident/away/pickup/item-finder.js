@@ -235,7 +235,7 @@ export function findings(basket) {
     showsAll = !showsAll;
     redraw();
   };
-  return html`<div class="row">
+  return html`<div class="row wrap">
       <h2 class="finding grow">${isList ? texts.allItems(all.length) : texts.commonItems}</h2>
       ${tiles.length ? html`<button type="button" class="plain" @click=${toggle}>${isList ? texts.commonItems : texts.allItems(all.length)}</button>` : nothing}
     </div>
