@@ -9,7 +9,6 @@ import { sign } from '../shared/signs.js';
 import { startApp } from '../shared/start-app.js';
 import { onWake } from '../shared/wake.js';
 import { formatDay, commonTexts } from '../shared/i18n.js';
-import { approvalDialog, bookingSheet } from './booking.js';
 import { dayPage } from './day.js';
 import { handOutDialog } from './hand-out.js';
 import { emptyParts, loadFacility, facilityState, refreshBookings, today } from './facility.js';
@@ -130,6 +129,10 @@ const runningLoans = lazyView(
   () => import('./desk/running.js'),
   () => /** @type {import('../shared/render.js').Template} */ (nothing),
 );
+const bookingDialogs = lazyView(
+  () => import('./booking.js'),
+  () => /** @type {import('../shared/render.js').Template} */ (nothing),
+);
 const week = lazyView(() => import('./week/week.js'));
 
 /** @param {string} day any day of the week; default: today */
@@ -195,9 +198,9 @@ function view(name, id) {
         name === 'out'
           ? handOutDialog(id)
           : name === 'ask'
-            ? approvalDialog(id)
+            ? bookingDialogs(({ approvalDialog }) => approvalDialog(id))
             : name === 'booking'
-              ? bookingSheet(id)
+              ? bookingDialogs(({ bookingSheet }) => bookingSheet(id))
               : nothing
       }`;
   }
