@@ -68,7 +68,8 @@ class ShoppingJourneyIT {
         // The fee rises as the order is accepted, packed and picked up. Each rise can refuse a tap and ask again.
         Locator cancel = button(phone, "取消").and(phone.locator(".hot:enabled"));
         Locator orderPage = phone.locator(".steps");
-        for (int taps = 0; taps < 8 && !orderPage.isVisible(); taps++) {
+        // The steps can vanish while the cancelled order's events load, so the loop goes by the URL.
+        for (int taps = 0; taps < 8 && phone.url().endsWith("#/cancel"); taps++) {
             cancel.click();
             cancel.or(orderPage).first().waitFor();
         }
