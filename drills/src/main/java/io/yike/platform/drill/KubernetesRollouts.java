@@ -62,9 +62,6 @@ final class KubernetesRollouts extends ContainerDrill {
             beforeFault(run, "running helm upgrade");
             cell.apply(DataOption.checkout(), CURRENT_TAG, javaOptions());
             requireTag(run, cell, "After the upgrade", CURRENT_TAG);
-            // In 0.7.0 these services have no queue for listings, so store-service repeats its listings after an hour.
-            run.subscribedNow("dispatch-service", "store.listed.v1");
-            run.subscribedNow("webhook-service", "store.listed.v1");
             awaitRecovery(run);
         }
         if (includes("test")) {
