@@ -100,6 +100,7 @@ final class ComposeFaults extends ContainerDrill {
         city.compose("stop");
         city.script("up");
         resume(run);
+        ChainListings.requireRepeat(run);
     }
 
     /// A restarted engine ignores `depends_on`. PostgreSQL is then held back, which is the worst order.

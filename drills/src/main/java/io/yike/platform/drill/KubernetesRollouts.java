@@ -62,6 +62,7 @@ final class KubernetesRollouts extends ContainerDrill {
             beforeFault(run, "running helm upgrade");
             cell.apply(DataOption.checkout(), CURRENT_TAG, javaOptions());
             requireTag(run, cell, "After the upgrade", CURRENT_TAG);
+            ChainListings.requireRepeat(run);
             awaitRecovery(run);
         }
         if (includes("test")) {

@@ -132,6 +132,7 @@ final class RollingUpgrade extends Drill {
             var corrected = ServiceQueries.read(run.addresses().database(service), "SELECT catch_up_after_upgrade()");
             run.note("%s: catch_up_after_upgrade() returned %s".formatted(service, corrected));
         }
+        ChainListings.requireRepeat(run);
         run.awaitOrders(ORDERS_PER_STEP);
 
         run.requireNoFailedRequest();
