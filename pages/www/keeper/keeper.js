@@ -269,6 +269,8 @@ async function openFacility(person) {
   setTitle(facilityName());
   showPage(page);
   import('../shared/announcements/watch.js').catch(() => {});
+  // Preloads the dialogs, so that the first tap on a booking does not wait for the network.
+  bookingDialogs(() => nothing);
   // Rerenders regularly, so that the minutes of lateness stay current.
   setInterval(redraw, 30_000);
 }

@@ -318,6 +318,21 @@ class DeskPageTest extends PageTest {
     }
 
     @Test
+    void aBookingOfTheDayOpensAfterTheConnectionIsLost() {
+        api.lists("/v1/bookings", FakeFacility.booking("kitchen", "confirmed", 11, 13, ""));
+        Page page = open("/keeper/", 390);
+        String isRequested = "performance.getEntriesByType('resource').some(file => file.name.endsWith('/booking.js'))";
+        page.waitForCondition(() -> (Boolean) page.evaluate(isRequested));
+        // Waits for the module's own imports.
+        page.evaluate("yikeModules.load('/keeper/booking.js').then(() => {})");
+        page.context().setOffline(true);
+
+        page.locator("a[href='#/booking/kitchen-b']").first().click();
+
+        assertThat(page.locator("dialog .bill")).containsText("11:00");
+    }
+
+    @Test
     void aCancellationFromTheWeekHasOneDialog() {
         api.stub("POST /v1/bookings/kitchen-b/cancel", FakeFacility.booking("kitchen", "cancelled", 11, 13, ""));
         Page page = open("/keeper/#/week", 390);
