@@ -6,8 +6,8 @@ import java.util.Set;
 
 /// Checks that an upgrade tells dispatch-service and webhook-service which chain each store belongs to.
 ///
-/// Up to 0.7.0 they have no queue for `store.listed.v1`, so they miss the listings that store-service publishes before
-/// they are upgraded. store-service therefore repeats the listings an hour after its migration.
+/// The migration marks the stores of chains for a new listing. An old store-service that is still running may publish
+/// it, without the chain. The new one therefore repeats the listings after an hour.
 final class ChainListings {
 
     private static final String STORE = "store-service";
@@ -26,11 +26,16 @@ final class ChainListings {
 
     private ChainListings() {}
 
+    /// Declares that a new instance has bound both services' queues to the listings, which 0.7.0 does not do. Every
+    /// later listing must reach them.
+    static void subscribedNow(DrillRun run) {
+        CONSUMERS.forEach(consumer -> run.subscribedNow(consumer.service(), "store.listed.v1"));
+    }
+
     /// Skips the hour, and records the goals that both services then have the last listing of every chain's store.
-    /// Call it when the last old instance has stopped. Every later listing must reach both services.
+    /// Call it when the last old instance has stopped.
     static void requireRepeat(DrillRun run) throws Exception {
         for (Consumer consumer : CONSUMERS) {
-            run.subscribedNow(consumer.service(), "store.listed.v1");
             run.note("before the repeated listings, %s knows the chain of %d stores"
                     .formatted(consumer.service(), knownTo(run, consumer).size()));
         }

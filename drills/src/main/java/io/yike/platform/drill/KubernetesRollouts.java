@@ -61,6 +61,7 @@ final class KubernetesRollouts extends ContainerDrill {
             requireTag(run, cell, "Before the upgrade", previousTag());
             beforeFault(run, "running helm upgrade");
             cell.apply(DataOption.checkout(), CURRENT_TAG, javaOptions());
+            ChainListings.subscribedNow(run);
             requireTag(run, cell, "After the upgrade", CURRENT_TAG);
             ChainListings.requireRepeat(run);
             awaitRecovery(run);

@@ -198,6 +198,9 @@ final class RollingUpgrade extends Drill {
         run.note(service + ": starting the new release beside the old");
         upgraded.add(Service.instance(service, fresh));
         run.stack().resume(List.of(Service.instance(service, fresh)));
+        if (service.equals(STORE)) {
+            ChainListings.subscribedNow(run);
+        }
         var both = instances(run, service);
         balancers.use(service, both);
         serveWithBoth(run, step, metrics);
