@@ -36,8 +36,9 @@ final class ChainListings {
     /// Call it when the last old instance has stopped.
     static void requireRepeat(DrillRun run) throws Exception {
         for (Consumer consumer : CONSUMERS) {
-            run.note("before the repeated listings, %s knows the chain of %d stores"
-                    .formatted(consumer.service(), knownTo(run, consumer).size()));
+            int known = knownTo(run, consumer).size();
+            run.note(
+                    "before the repeated listings, " + consumer.service() + " knows the chain of " + known + " stores");
         }
         var since = run.now();
         var due = read(run, STORE, """
