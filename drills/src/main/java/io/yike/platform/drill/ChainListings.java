@@ -44,11 +44,10 @@ final class ChainListings {
         var due = read(run, STORE, """
                 UPDATE store SET relist_at = relist_at - interval '1 hour' WHERE relist_at IS NOT NULL
                 RETURNING id""");
-        // The demo cities before 0.4.0 have no chain.
         var inChains = read(run, STORE, "SELECT id FROM store WHERE chain_id IS NOT NULL");
         run.goal(
                 "The upgrade schedules a second listing for every store of a chain",
-                due.equals(inChains),
+                !due.isEmpty() && due.equals(inChains),
                 due.size() + " of " + inChains.size());
         for (Consumer consumer : CONSUMERS) {
             run.awaitGoal(
