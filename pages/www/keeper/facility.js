@@ -159,7 +159,11 @@ export async function refreshBookings() {
     ? (await requestJson('GET', `/v1/facilities/${facilityState.id}/unsent-codes`)).items
     : [];
   redraw();
-  if (Date.now() - resourcesReadAt > RESOURCES_REFRESH_MS) await readResources();
+  // A colleague may just have added a room or tool that is already booked.
+  const lacksResource = loadedBookings().some(booking =>
+    booking.lines.some(line => !facilityState.resources.has(line.resourceId)),
+  );
+  if (lacksResource || Date.now() - resourcesReadAt > RESOURCES_REFRESH_MS) await readResources();
 }
 
 async function readDay() {

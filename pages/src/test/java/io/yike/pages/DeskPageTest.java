@@ -333,6 +333,19 @@ class DeskPageTest extends PageTest {
     }
 
     @Test
+    void aBookingOfARoomThatAColleagueHasJustAddedShowsItsName() {
+        api.lists("/v1/facilities/f/resources", FakeFacility.DRILL);
+        api.lists("/v1/bookings");
+        Page page = open("/keeper/", 390);
+        assertThat(page.locator(".find input")).isVisible();
+
+        api.lists("/v1/facilities/f/resources", FakeFacility.KITCHEN, FakeFacility.DRILL);
+        api.lists("/v1/bookings", FakeFacility.booking("kitchen", "confirmed", 11, 13, ""));
+
+        assertThat(page.locator("main")).containsText("Shared kitchen");
+    }
+
+    @Test
     void aCancellationFromTheWeekHasOneDialog() {
         api.stub("POST /v1/bookings/kitchen-b/cancel", FakeFacility.booking("kitchen", "cancelled", 11, 13, ""));
         Page page = open("/keeper/#/week", 390);
