@@ -289,6 +289,11 @@ channels:
     messages:
       HolidaysChanged: {$ref: '#/components/messages/HolidaysChanged'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  OrganisationRetired:
+    address: organisation.retired.v1
+    messages:
+      OrganisationRetired: {$ref: '#/components/messages/OrganisationRetired'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   MandateEnded:
     address: mandate.ended.v1
     messages:
@@ -1512,6 +1517,17 @@ operations:
     channel: {$ref: '#/channels/HolidaysChanged'}
     tags: [{name: booking-service}]
     bindings: {$ref: '#/components/operationBindings/booking'}
+  identitySendsOrganisationRetired:
+    action: send
+    description: identity-service publishes `organisation.retired.v1`.
+    channel: {$ref: '#/channels/OrganisationRetired'}
+    tags: [{name: identity-service}]
+  webhookReceivesOrganisationRetired:
+    action: receive
+    description: webhook-service deletes the organisation's endpoints.
+    channel: {$ref: '#/channels/OrganisationRetired'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
   identitySendsMandateEnded:
     action: send
     description: identity-service publishes `mandate.ended.v1`.
@@ -3141,6 +3157,19 @@ components:
               properties:
                 type: {const: holidays.changed.v1}
                 data: {$ref: './events/holidays.changed.v1.schema.json'}
+    OrganisationRetired:
+      name: organisation.retired.v1
+      title: A platform, chain or fleet was retired
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: organisation.retired.v1}
+                data: {$ref: './events/organisation.retired.v1.schema.json'}
     MandateEnded:
       name: mandate.ended.v1
       title: A mandate to act for a resident ended

@@ -26,6 +26,7 @@
 - step: State what Yike used to assume
   contracts:
     - POST /v1/couriers/coolBox has another default
+    - POST /v1/population-estimates/importsOutlets has another default
 
 - step: Accept new kinds and reasons
   contracts:

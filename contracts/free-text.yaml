@@ -227,7 +227,7 @@ kept:
       language.words_changed.v1: [wordLists.name, wordLists.words]
       order.accepted.v1: [lines.name, lines.secondName, lines.picture, lines.category]
       order.locker_choice_wanted.v1: [alternatives.facilityName, alternatives.facilitySecondName]
-      order.placed.v1: [substituteSkus, lines.unlisted.name]
+      order.placed.v1: [substituteSkus, lines.name, lines.unlisted.name]
       order.redirected.v1: [facilityName, facilitySecondName, cell]
       order.unfulfilled.v1: [nextStore.storeName, nextStore.storeSecondName]
       outlet.doubted.v1: [name]

@@ -4739,7 +4739,7 @@ components:
       properties:
         merchantId: {type: string, format: password, minLength: 1, maxLength: 128, description: "The facility's `sub_mchid` for WeChat Pay, its `app_auth_token` for Alipay, or its connected account (`acct_…`) for Stripe."}
         renewal: {type: boolean, description: 'Only for confirming an Alipay token; otherwise ignored. The token renews the previous one of the same Alipay account, so earlier payments, their refunds and the bills use it from now on. Default: false.'}
-        ways: {type: object, maxProperties: 10, additionalProperties: {type: boolean}, description: "Only for entering an id; otherwise ignored. Whether the account takes each way to pay, such as `wechat_h5`. A way that is left out is on, except `wechat_h5`. If absent or empty, an unchanged id keeps its ways."}
+        ways: {type: object, maxProperties: 10, additionalProperties: {type: boolean}, description: "Only for entering an id; otherwise ignored. Whether the account takes each way to pay, such as `wechat_h5`. An omitted way keeps its setting. A new id starts with all ways but `wechat_h5`."}
     FacilityPage:
       type: object
       required: [items]

@@ -931,7 +931,7 @@ paths:
       operationId: estimatePopulation
       summary: Estimate the population from its total
       description: |-
-        Distributes the total over the homes that the city's OpenStreetMap extract has inside the city's bounds, and imports the extract's outlets in the same transaction. The estimate replaces the previous population, and a population import replaces the estimate. Results that use it have `isPopulationEstimated`.
+        Distributes the total over the homes that the city's OpenStreetMap extract has inside the city's bounds, and imports the extract's outlets in the same transaction. It replaces an earlier estimate, and a population import replaces it. A city with a population file gets `people_imported`. Results that use it have `isPopulationEstimated`.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1559,7 +1559,7 @@ components:
             idempotency_key_in_progress: {value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}}
             survey_over: {value: {type: 'urn:yike:problem:survey_over', title: The survey has ended, status: 409, code: survey_over}}
     Refused:
-      description: 'The request violates a rule: the key was used with another request (`idempotency_key_reused`); the file names another coordinate system than `datum` (`datum_conflict`); the category is not in the rulebook (`category_unknown`); the outlet (`outlet_unknown`), outlet source (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) does not exist; no vacant space suits the category (`no_space`); no population data is imported (`people_unknown`); the city''s map has no homes or residential streets (`homes_unknown`); the rules are inconsistent (`rules_invalid`, with the error as the code of its field); opening hours overlap (`hours_overlap`); the resident is not specified (`resident_required`) or has not consented (`resident_unknown`); no line of the file was imported (`nothing_imported`).'
+      description: 'The request violates a rule: the key was used with another request (`idempotency_key_reused`); the file names another coordinate system than `datum` (`datum_conflict`); the category is not in the rulebook (`category_unknown`); the outlet (`outlet_unknown`), outlet source (`source_unknown`), space (`space_unknown`), project (`project_unknown`), study (`study_unknown`), circle (`circle_unknown`) or wish (`wish_unknown`) does not exist; no vacant space suits the category (`no_space`); no population data is imported (`people_unknown`); an estimate would replace a population file (`people_imported`); the city''s map has no homes or residential streets (`homes_unknown`); the rules are inconsistent (`rules_invalid`, with the error as the code of its field); opening hours overlap (`hours_overlap`); the resident is not specified (`resident_required`) or has not consented (`resident_unknown`); no line of the file was imported (`nothing_imported`).'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1576,6 +1576,7 @@ components:
             wish_unknown: {value: {type: 'urn:yike:problem:wish_unknown', title: 'No such wish', status: 422, code: wish_unknown}}
             no_space: {value: {type: 'urn:yike:problem:no_space', title: No vacant space suits this category, status: 422, code: no_space}}
             people_unknown: {value: {type: 'urn:yike:problem:people_unknown', title: No population data has been imported, status: 422, code: people_unknown}}
+            people_imported: {value: {type: 'urn:yike:problem:people_imported', title: The city has a population file, status: 422, code: people_imported}}
             homes_unknown: {value: {type: 'urn:yike:problem:homes_unknown', title: The city's map has no homes or residential streets, status: 422, code: homes_unknown}}
             rules_invalid: {value: {type: 'urn:yike:problem:rules_invalid', title: 'The rules contradict each other', status: 422, code: rules_invalid}}
             hours_overlap: {value: {type: 'urn:yike:problem:hours_overlap', title: 'Opening hours overlap', status: 422, code: hours_overlap}}
@@ -2184,7 +2185,7 @@ components:
       required: [people]
       properties:
         people: {type: integer, format: int32, minimum: 1, maximum: 100000000, description: Number of people who live inside the city's bounds.}
-        importsOutlets: {type: boolean, default: true, description: 'Whether to import the outlets of the map too. Default: true.'}
+        importsOutlets: {type: boolean, description: 'Whether to import the outlets of the map too. Default: only if the city has no population yet.'}
     PopulationEstimate:
       type: object
       additionalProperties: false

@@ -2580,8 +2580,8 @@ components:
       required: [areas]
       properties:
         areas: {type: array, items: {$ref: '#/components/schemas/SupplyArea'}, description: The courier supply of each area.}
-        couriersOnShift: {type: integer, format: int32, description: 'Number of couriers on shift in the city, with or without a recent position. A shift does not count after its planned end, or after 8 hours without contact. Absent in responses of earlier releases.'}
-        hasCouriers: {type: boolean, description: 'Whether the city has any courier who is not retired, on shift or not. Absent in responses of earlier releases.'}
+        couriersOnShift: {type: integer, format: int32, description: 'Number of couriers on shift in the city, with or without a recent position. A shift does not count after its planned end, or after 8 hours without contact.'}
+        hasCouriers: {type: boolean, description: 'Whether the city has any courier who is not retired, on shift or not.'}
     CourierTariffTerms:
       type: object
       additionalProperties: false

@@ -646,7 +646,7 @@ paths:
       summary: Edit an organisation
       description: >-
         Operators only. Sets the name and the additional parties that the organisation may assign to its clients and users (a chain's stores, a fleet's
-        couriers). Setting `retired` disables its clients and users and ends all other memberships for its party.
+        couriers). Setting `retired` disables its clients and users, deletes its webhook endpoints, and ends all other memberships for its party.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -2384,8 +2384,9 @@ components:
     DeskVerificationRequest:
       type: object
       additionalProperties: false
+      required: [phone]
       properties:
-        phone: {type: string, maxLength: 40, description: "The resident's phone number, in E.164 or as typed. It only prevents a second voucher on another account: it gets no messages and cannot log in. Omit it for a resident without a phone."}
+        phone: {type: string, maxLength: 40, description: "The resident's phone number, in E.164 or as typed. It only prevents a second voucher on another account: it gets no messages and cannot log in. Send an empty string for a resident without a phone."}
     ResidentProfile:
       type: object
       required: [residentId, maskedContacts]
@@ -2535,7 +2536,7 @@ components:
         secondName: {type: string, maxLength: 200, pattern: '^[^\x00-\x1F\x7F]*$', description: 'The name in a second language. Omit it to keep the current value; send an empty string to remove it.'}
         parties:
           type: array
-          description: The parties that the organisation may assign in addition to its own. Replaces the current list.
+          description: The parties that the organisation may assign in addition to its own. Replaces the current list. Its clients and users lose their roles for a removed party.
           maxItems: 1000
           items: {$ref: '#/components/schemas/Party'}
         platformAndChain: {type: boolean, description: 'Whether a platform is also a chain, or a chain also a platform. Turning it off ends all memberships for the second party. Not allowed for a fleet. Default: unchanged.'}
@@ -3068,9 +3069,9 @@ components:
         language: {type: string, maxLength: 2, pattern: '^[a-z]{2}$', description: The ISO 639-1 code of the language.}
         terms: {type: string, minLength: 1, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The terms, as plain text. A line that starts with `# ` is a heading, and one with `- ` a list item. URLs, email addresses and `[text](URL)` are links.'}
         privacy: {type: string, minLength: 1, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The privacy notice, in the same form as the terms.'}
-        imprint: {type: string, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The legal notice (Impressum), in the same form. Default: none.'}
-        withdrawal: {type: string, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The instructions on the right of withdrawal, in the same form. Default: none.'}
-        accessibility: {type: string, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The accessibility statement, in the same form. Default: none.'}
+        imprint: {type: string, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The legal notice (Impressum), in the same form. Omit it to keep the current value; send an empty string to remove it.'}
+        withdrawal: {type: string, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The instructions on the right of withdrawal, in the same form. Omit it to keep the current value; send an empty string to remove it.'}
+        accessibility: {type: string, maxLength: 50000, pattern: '^[^\x00-\x08\x0B\x0C\x0E-\x1F\x7F]*$', description: 'The accessibility statement, in the same form. Omit it to keep the current value; send an empty string to remove it.'}
     LegalDocuments:
       type: object
       required: [version, publishedAt, texts]

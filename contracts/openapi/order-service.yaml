@@ -5709,8 +5709,7 @@ components:
       maxLength: 45
       pattern: '^(store|city|platform:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$'
       description: >-
-        Who pays for the coupons: `store`, `city`, or a sponsor as `platform:ID`. A sponsor is any platform, as is the office of a programme. The ID is
-        not checked, so the vouchers are charged to a mistyped one too.
+        Who pays for the coupons: `store`, `city`, or a sponsor as `platform:ID`. A sponsor is any platform, as is the office of a programme.
     NewCampaign:
       type: object
       additionalProperties: false
@@ -5966,7 +5965,7 @@ components:
       properties:
         merchantId: {type: string, format: password, minLength: 1, maxLength: 128, description: "The store's `sub_mchid` for WeChat Pay, its `app_auth_token` for Alipay, or its connected account (`acct_…`) for Stripe."}
         renewal: {type: boolean, description: 'Only for confirming an Alipay token; otherwise ignored. The token renews the previous one of the same Alipay account, so earlier payments, their refunds and the bills use it from now on. Default: false.'}
-        ways: {type: object, maxProperties: 10, additionalProperties: {type: boolean}, description: "Only for entering an id; otherwise ignored. Whether the account takes each way to pay, such as `wechat_h5`. A way that is left out is on, except `wechat_h5`. If absent or empty, an unchanged id keeps its ways."}
+        ways: {type: object, maxProperties: 10, additionalProperties: {type: boolean}, description: "Only for entering an id; otherwise ignored. Whether the account takes each way to pay, such as `wechat_h5`. An omitted way keeps its setting. A new id starts with all ways but `wechat_h5`."}
         deducts: {type: boolean, description: "Only for entering an id; otherwise ignored. Whether WeChat Pay or Stripe deducts the delivery fee and commission from later payments. If true, the provider is asked for its permission first. Default: false, but an unchanged id keeps its value."}
     DeliveryFeeEstimate:
       type: object

@@ -4612,7 +4612,7 @@ components:
         material: {$ref: '#/components/schemas/Material'}
         perKilogram: {$ref: '#/components/schemas/Money', description: Amount credited per kilogram.}
         validFrom: {type: string, format: date-time, description: Time from which the price applies.}
-        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit per bottle or can, paid in addition to the weight. Default: none.'}
+        perPiece: {allOf: [{$ref: '#/components/schemas/Money'}], description: 'Deposit per bottle or can, paid in addition to the weight. Send 0 to end it. Default: that of the previous price.'}
     CurrentMaterialPrice:
       type: object
       additionalProperties: false
@@ -4865,7 +4865,7 @@ components:
         lift: {type: boolean, description: The building has a lift that is large enough for the items.}
         where: {type: string, enum: [kerbside, door, inside], description: Where the crew collects the items.}
         assisted: {type: boolean, description: The resident cannot help to carry the items.}
-        note: {type: string, maxLength: 200, description: Instructions for the crew.}
+        note: {type: string, maxLength: 200, description: 'Instructions for the crew. In an amendment, omit it to keep the current value; send an empty string to remove it.'}
     WishedItem:
       type: object
       additionalProperties: false
@@ -5169,7 +5169,7 @@ components:
         materials: {type: array, maxItems: 9, description: The families of the materials that the vehicle may carry together., items: {$ref: '#/components/schemas/Material'}}
         materialCodes: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/MaterialCode'}, description: 'Of a family with a code in this list, the crew takes only the listed materials. Omit it to keep the current value. Default: empty.'}
         weekdays: {type: array, maxItems: 7, items: {$ref: '#/components/schemas/Day'}, description: 'The days on which a shift starts. Omit it, or leave it empty, to keep the current value. Default: every day.'}
-        worksOnHolidays: {type: boolean, description: 'The crew also works on the city''s holidays. Omit it to keep the current value. Default: true.'}
+        worksOnHolidays: {type: boolean, description: 'The crew also works on the city''s holidays. Omit it to keep the current value. Default: false.'}
         skills: {type: array, maxItems: 3, description: '`appliance`: the crew is licensed to collect appliances. `two_persons`: the crew has two members.', items: {$ref: '#/components/schemas/CrewSkill'}}
     Crew:
       type: object

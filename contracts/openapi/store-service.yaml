@@ -194,11 +194,11 @@ paths:
       operationId: editStore
       summary: Update a store
       description: |-
-        Changes the profile. Only operators may change `chainId`. If a chain changes the place or the licences, the change becomes a proposal (`proposed`) that replaces its previous proposal, and the profile keeps the confirmed values. The same change from a store is rejected. A chain or store cannot remove all `licences`.
+        Changes the profile. Only operators may change `chainId`. If a chain changes the place or the licences, the change becomes a proposal (`proposed`) that replaces its previous proposal, and the profile keeps the confirmed values. The same change from a store is rejected. A chain or store cannot remove all `licences`. An operator's edit confirms a store only if it changes the place or the licences.
 
         A held order whose window falls outside the new hours goes to another store, or ends free of charge. That needs `cancelsAtMost`. `checkHours` lists these orders beforehand.
 
-        The store has a new owner if an operator takes it out of its chain, or changes `legalName` or `registrationNumber` after all its logins were removed. Its webhook endpoints, cloud printer and open invitations are then removed, and its payment accounts need a new confirmation. The store's callers can no longer read its earlier imports, stock changes and ended offers.
+        The store has a new owner if an operator takes it out of its chain, replaces both its `legalName` and its `registrationNumber`, or changes one of them after all its logins were removed. Its webhook endpoints, cloud printer and open invitations are then removed, and its payment accounts need a new confirmation. The store's callers can no longer read its earlier imports, stock changes and ended offers. If the company changes, the request must state each of `legalName`, `registrationNumber`, `phone` and `licences` that the store has.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/CancelsAtMost'}
@@ -286,7 +286,9 @@ paths:
       description: >-
         Role `operator`. A `suspended` or `retired` store is `closed`, cannot reopen itself, and takes no counter orders. Its open offers and
         the orders that it holds for later go to another store or end. Orders that it has accepted stay until they are completed or cancelled.
-        A reinstated store is `open`.
+        A reinstated store is `open`. Orders for later, except those of rounds, need `cancelsAtMost`.
+      parameters:
+        - {$ref: '#/components/parameters/CancelsAtMost'}
       requestBody:
         required: true
         content:
@@ -304,6 +306,7 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/OrdersAffected'}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
@@ -698,7 +701,9 @@ paths:
       description: |-
         A `busy` store receives no new offers, and its open offers remain valid. A `paused` or `closed` store receives no offers, and its open offers go to the next store immediately. At `until`, the store returns to `open` automatically, subject to its opening hours.
 
-        An order that the store holds for a time window is offered despite `busy`. During a pause it waits while its window can be met, unless another store can serve it on time. If `until` is too late for its window, it goes to another store or ends at once.
+        An order that the store holds for a time window is offered despite `busy`. During a pause it waits while its window can be met, unless another store can serve it on time. If `until` is too late for its window, it goes to another store or ends at once. That needs `cancelsAtMost` if `until` is more than two hours ahead.
+      parameters:
+        - {$ref: '#/components/parameters/CancelsAtMost'}
       requestBody:
         required: true
         content:
@@ -717,13 +722,14 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
-          description: An operator has suspended the store (`store_suspended`) or retired it (`store_retired`).
+          description: An operator has suspended the store (`store_suspended`) or retired it (`store_retired`), or the closure excludes more orders than `cancelsAtMost` allows (`orders_affected`).
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               examples:
                 store_suspended: {value: {type: 'urn:yike:problem:store_suspended', title: An operator has suspended the store, status: 409, code: store_suspended}}
                 store_retired: {value: {type: 'urn:yike:problem:store_retired', title: An operator has retired the store, status: 409, code: store_retired}}
+                orders_affected: {value: {type: 'urn:yike:problem:orders_affected', title: The change excludes orders for later, status: 409, code: orders_affected, fields: [{field: cancelsAtMost, code: orders_affected, message: Set cancelsAtMost to 2 to move or end these orders}]}}
         '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
@@ -2647,7 +2653,7 @@ components:
     CancelsAtMost:
       name: cancelsAtMost
       in: query
-      description: 'How many orders for later may fall outside the new hours, and so move to another store or end. Default: 0.'
+      description: 'How many orders for later the change may exclude, so that they move to another store or end. Default: 0.'
       schema: {type: integer, format: int32, minimum: 0, maximum: 1000000}
     PriceUnit:
       name: priceUnit
@@ -2882,11 +2888,11 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:hours_overlap', title: Opening hours overlap, status: 422, code: hours_overlap, fields: [{field: hours, code: hours_overlap}]}
     OrdersAffected:
-      description: 'Nothing was changed, because the new hours exclude more orders than `cancelsAtMost` allows (`orders_affected`). The message has their number.'
+      description: 'Nothing was changed, because the change excludes more orders for later than `cancelsAtMost` allows (`orders_affected`). The message has their number.'
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example: {type: 'urn:yike:problem:orders_affected', title: The new hours exclude orders for later, status: 409, code: orders_affected, fields: [{field: cancelsAtMost, code: orders_affected, message: Set cancelsAtMost to 2 to move or end these orders}]}
+          example: {type: 'urn:yike:problem:orders_affected', title: The change excludes orders for later, status: 409, code: orders_affected, fields: [{field: cancelsAtMost, code: orders_affected, message: Set cancelsAtMost to 2 to move or end these orders}]}
     EditRefused:
       description: |-
         Rejected: `time_zone_unknown`, `hours_overlap`, `reach_invalid`, `duplicate_entry`, `chain_required` (only operators may change the chain), `operator_required` (a store cannot change its own place or licences).
@@ -4300,7 +4306,7 @@ components:
           $ref: '#/components/schemas/Price'
           description: 'Only in a request, on a line without `unitPrice`: the city''s maximum per unit. The lines with this field are compared as a separate total. Default: no limit.'
         substitution: {type: string, enum: [allowed, refused], description: 'Only in a request: whether the store may substitute, reduce or remove the line. Default: `refused`.'}
-        seenAtStoreId: {type: string, format: uuid, description: 'Only in a request: the store whose SKU this is. Other stores must have the same goods. Default: the SKU matches at any store.'}
+        seenAtStoreId: {type: string, format: uuid, description: 'Only in a request: the store whose SKU this is. Other stores must have the same goods. Default: the item that the assortment lists under the SKU.'}
         unlisted: {$ref: '#/components/schemas/DeclaredGoods', description: 'Only in a request with `storeId`: goods that are no item of the store.'}
     DeclaredGoods:
       type: object
@@ -4542,7 +4548,7 @@ components:
         sku: {$ref: '#/components/schemas/Sku'}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The number of units. Ignored with `weightGrams`.}
         weightGrams: {type: integer, format: int32, minimum: 1, maximum: 100000, description: 'The weight in grams. Without it, only items sold by the piece match.'}
-        storeId: {type: string, format: uuid, description: 'The store whose item the buyer saw. Another store supplies the line only with the same goods: the same manufacturer''s barcode and size, or the same SKU and name. Default: the SKU matches at any store.'}
+        storeId: {type: string, format: uuid, description: 'The store whose item the buyer saw. Another store supplies the line only with the same goods: the same manufacturer''s barcode and size, or the same SKU and name. Default: the item that the assortment lists under the SKU.'}
         pinned: {type: boolean, description: 'Whether only `storeId` may supply the line. Ignored without it. Default: false.'}
         shownPrice: {$ref: '#/components/schemas/Price', description: 'The price that the buyer saw, per unit or kilogram. Default: none.'}
     CartPlan:

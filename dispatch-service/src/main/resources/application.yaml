@@ -109,11 +109,9 @@ yike:
     supply:
       reach-metres: 3000
       kept-for: 2s
-    # Starting values, in minor units. They apply until an operator saves a tariff (/v1/courier-tariff).
+    # Starting values, with the amounts of io.yike.facts.Amount, until an operator saves a tariff (/v1/courier-tariff).
     pay:
-      base: 300
       base-metres: 1000
-      per-kilometre: 100
     photos:
       most-per-delivery: 10
       most-per-day: 500

@@ -98,11 +98,9 @@ yike:
     # Retention period of the recipient's and payer's personal data.
     keeps-contacts: 30d
     basket:
-      largest-total: 10000000
       furthest-window: 7d
       shortest-window: 10m
       longest-window: 24h
-      take-back-from: 10000
       store-price-percent: 200
       store-price-allowance: 2000
     waits:
@@ -120,19 +118,15 @@ yike:
       pickup: 2h
       first-reminder: 1h
       last-reminder: 30m
-    # Starting values, in minor units. They apply until an operator saves a tariff (/v1/order-tariff).
+    # Starting values, with the amounts of io.yike.facts.Amount, until an operator saves a tariff (/v1/order-tariff).
     terms:
       fee:
-        base: 400
         base-metres: 1000
-        per-kilometre: 100
         night-from: "22:00"
         night-until: "06:00"
         night-percent: 150
-        free-above: 9900
       cancelling:
         percent-of-goods: 20
-        at-most: 2000
         later-at-most: 10m
       commission-basis-points: 0
       minimum-order: 0

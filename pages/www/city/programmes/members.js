@@ -5,6 +5,7 @@ import { city } from '../../shared/city.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html, icon, live, nothing, repeat } from '../../shared/render.js';
 import { formatMoney, commonTexts } from '../../shared/i18n.js';
+import { queueImport } from '../../shared/lazy.js';
 import { loadingOrError } from '../parts.js';
 import { settledText } from '../settled.js';
 import { cardsPart, printedCard } from './cards.js';
@@ -93,9 +94,8 @@ function memberPart(programme, member) {
    * @param {string} label
    * @param {string} consequence
    * @param {() => Promise<unknown>} run
-   * @param {string} [done]
    */
-  const confirmed = (label, consequence, run, done = commonTexts.saved) =>
+  const confirmed = (label, consequence, run) =>
     html`<button
       @click=${() =>
         openFormDialog({
@@ -103,12 +103,18 @@ function memberPart(programme, member) {
           text: () => html`<p>${consequence}</p>`,
           button: label,
           isDestructive: true,
-          successText: done,
+          successText: commonTexts.saved,
           run: () => run().then(() => reloadMembers(programmeId)),
         })}
     >
       ${label}
     </button>`;
+  const erase = async () =>
+    (await queueImport(() => import('../residents/privacy.js'))).confirmErasure(
+      residentId,
+      { title: texts.actionOn(texts.erase, member.name), means: texts.eraseMeans, successText: texts.erasing },
+      () => reloadMembers(programmeId),
+    );
   return html`<section class="card">
     <div class="row">
       <a class="button plain square" href=${viewLink({ member: '' })} aria-label=${texts.sections.members}
@@ -136,12 +142,7 @@ function memberPart(programme, member) {
         member.hasAccount
           ? nothing
           : html`<a class="button" href="/v1/residents/${residentId}/export" download>${texts.exportData}</a>
-              ${confirmed(
-                texts.erase,
-                texts.eraseMeans,
-                () => requestWithRetry('POST', '/v1/erasures', { residentId }),
-                texts.erasing,
-              )}`
+              <button @click=${erase}>${texts.erase}</button>`
       }
     </div>
   </section>`;

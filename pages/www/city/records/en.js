@@ -121,7 +121,7 @@ export default {
       'A retired point accepts no drop-offs. Its devices and unused codes stop working, and residents keep their credit. Empty the bins listed here first. This cannot be undone.',
     facilities:
       'Retiring it cancels its upcoming bookings for free, after listing them. Those in progress end normally.',
-    organisations: 'Once it is retired, its users and API clients cannot log in.',
+    organisations: 'Once it is retired, its users and API clients cannot log in, and its webhooks are deleted.',
   },
   isRetired: 'Retired',
   takeBack: 'Restore',

@@ -122,7 +122,7 @@ export default {
     points:
       'Deixa de aceitar entregas. Os dispositivos e os códigos por usar deixam de funcionar, e os residentes mantêm o crédito. Esvazie primeiro os contentores aqui listados. Não pode ser desfeito.',
     facilities: 'Mostra as reservas futuras e cancela-as sem custos. As que estão em curso mantêm-se.',
-    organisations: 'Os seus utilizadores e aplicações perdem o acesso.',
+    organisations: 'Os seus utilizadores e aplicações perdem o acesso, e os seus webhooks são eliminados.',
   },
   isRetired: 'Desativado',
   takeBack: 'Reativar',

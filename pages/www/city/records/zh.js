@@ -115,7 +115,7 @@ export default {
     points:
       '停用后不再接受投放，设备和未使用的投放码随即失效，居民的余额不受影响。请先清空此处列出的回收箱。此操作无法撤销。',
     facilities: '停用时先列出尚未开始的预约，再免费取消。已经开始的照常结束。',
-    organisations: '停用后，其人员和 API 客户端将无法登录。',
+    organisations: '停用后，其人员和 API 客户端将无法登录，其 Webhook 会被删除。',
   },
   isRetired: '已停用',
   takeBack: '恢复',

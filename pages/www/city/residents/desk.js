@@ -22,7 +22,8 @@ const verify = (id, reload) =>
     successText: commonTexts.saved,
     async run({ phone, hasNoPhone }) {
       if (!phone && !hasNoPhone) throw new UserError(texts.desk.needsPhone);
-      await requestWithRetry('PUT', `/v1/residents/${id}/desk-verification`, phone ? { phone } : {}).catch(failure => {
+      const body = { phone: phone || '' };
+      await requestWithRetry('PUT', `/v1/residents/${id}/desk-verification`, body).catch(failure => {
         throw failure instanceof ApiError && failure.code === 'contact_taken'
           ? new UserError(texts.desk.taken)
           : failure;

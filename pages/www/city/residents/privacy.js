@@ -21,13 +21,19 @@ const USER_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** @type {(id: string) => import('../../shared/polling.js').Polled<ErasurePreview>} */
 export const previewOf = polledByKey(id => requestJson('GET', `/v1/residents/${id}/erasure-preview`), 15);
 
-/** @param {string} id */
-function erase(id) {
+/**
+ * Shows what an erasure ends and forfeits, and requests it on those terms.
+ * @param {string} id
+ * @param {{title: string, means: string, successText?: string}} wording
+ * @param {() => unknown} afterwards
+ */
+export function confirmErasure(id, { title, means, successText }, afterwards) {
   const source = previewOf(id);
   openFormDialog({
-    title: texts.erase,
+    title,
+    successText,
     text: () =>
-      html`<p>${texts.eraseMeans}</p>
+      html`<p>${means}</p>
         ${source.value && erasureEffects(source.value)}`,
     button: texts.erase,
     isDestructive: true,
@@ -36,11 +42,17 @@ function erase(id) {
         residentId: id,
         lossAtMost: source.value?.losses.total,
       }).finally(source.reload);
-      // The login loses its role, after which only this address leads to the record.
-      navigate(residentLink(id), true);
+      await afterwards();
     },
   });
 }
+
+/**
+ * The login loses its role, after which only the resident's own address leads to the record.
+ * @param {string} id
+ */
+const erase = id =>
+  confirmErasure(id, { title: texts.erase, means: texts.eraseMeans }, () => navigate(residentLink(id), true));
 
 /**
  * @param {import('../../types.js').Erasure} erasure

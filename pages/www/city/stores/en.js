@@ -7,6 +7,7 @@ export default {
   wasRefused: 'You refused this store',
   reviewMeans: 'Check the address, and each licence against the original or the official register.',
   proposedPlace: (address, lat, lng) => `Proposed address: ${address} (${lat}, ${lng})`,
+  anotherCompany: 'For another company, choose New owner. Otherwise correct the name and the number one at a time.',
   confirm: 'Confirm',
   confirmed: 'Confirmed',
   refuse: 'Refuse',

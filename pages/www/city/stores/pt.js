@@ -8,6 +8,7 @@ export default {
   wasRefused: 'Esta loja foi recusada',
   reviewMeans: 'Verifique a morada e confira cada licença com o original ou o registo oficial.',
   proposedPlace: (address, lat, lng) => `Morada proposta: ${address} (${lat}, ${lng})`,
+  anotherCompany: 'Para outra empresa, escolha Novo dono. Caso contrário, corrija o nome e o número um de cada vez.',
   confirm: 'Confirmar',
   confirmed: 'Confirmada',
   refuse: 'Recusar',

@@ -2,6 +2,7 @@
 import { bothAddresses } from '../../shared/names.js';
 import { requestJson } from '../../shared/api.js';
 import { openFormDialog, isRunning, runAction } from '../../shared/forms.js';
+import { UserError } from '../../shared/i18n.js';
 import { html, nothing } from '../../shared/render.js';
 import { termsCards } from '../../store/terms/cards.js';
 import { licencePart, rowsOf } from '../../store/terms/licences.js';
@@ -71,6 +72,19 @@ export function reviewCard(store, match, write) {
 }
 
 /**
+ * Returns the request that corrects the seller's details. Replacing both would record a new owner, which has its own
+ * dialog. A store without a login is handed over by either, and must then state its licences and phone.
+ * @param {Store} store
+ * @param {{legalName?: unknown, registrationNumber?: unknown}} change
+ */
+function correctionOf(store, change) {
+  const fields = /** @type {const} */ (['legalName', 'registrationNumber']);
+  if (fields.every(name => store[name] && change[name] && store[name] !== change[name]))
+    throw new UserError(texts.anotherCompany);
+  return { licences: store.licences, phone: store.phone ?? '', ...change };
+}
+
+/**
  * @param {Store} store
  * @param {string} match the store's ETag
  * @param {Write} write
@@ -80,7 +94,8 @@ export function storeCards(store, match, write) {
   const { licences, area } = termsCards({
     store,
     isLocked,
-    edit: change => write(() => changeStore(store, change, match)),
+    edit: change =>
+      write(() => changeStore(store, 'legalName' in change ? correctionOf(store, change) : change, match)),
   });
   return html`${licences}${area}`;
 }

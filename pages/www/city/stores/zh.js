@@ -6,6 +6,7 @@ export default {
   reviewMeans: '请核对地址，并对照原件或官方公示核对每一张证照。',
   proposedPlace: (/** @type {string} */ address, /** @type {string} */ lat, /** @type {string} */ lng) =>
     `申报的地址：${address}（${lat}, ${lng}）`,
+  anotherCompany: '如果换了公司，请点“变更店主”；如果只是更正，请分两次修改名称和注册号。',
   confirm: '通过',
   confirmed: '已通过',
   refuse: '拒绝',

@@ -4,7 +4,7 @@ import { redraw, html, icon } from '../../shared/render.js';
 import { readPhone } from '../../shared/phone.js';
 import { localDate, language, commonTexts } from '../../shared/i18n.js';
 import { fetchAll } from '../../shared/lists.js';
-import { saveStored, loadStored } from '../offline.js';
+import { saveStored } from '../offline.js';
 import { actFor } from './acting.js';
 import { actionState, submitHandler, actionError } from '../shared/action.js';
 import { textField } from '../shared/form.js';
@@ -93,7 +93,7 @@ const codeForm = () =>
 /** @param {Mandate} mandate */
 function row({ residentId = '', residentName: name, givenAt }) {
   const since = givenAt ? texts.since(shortDate(localDate(givenAt))) : '';
-  // A mandate that was requested without a name gets one now. Earlier releases kept names on the device.
+  // A mandate that was requested without a name gets one now.
   if (!name) {
     return html`<li>
       <form
@@ -105,13 +105,7 @@ function row({ residentId = '', residentName: name, givenAt }) {
       >
         <label class="field"
           >${texts.callThem}<small>${since}</small
-          ><input
-            name="name"
-            value=${loadStored('names')?.[residentId] ?? ''}
-            required
-            maxlength="60"
-            pattern=".*\\S.*"
-            autocomplete="off" /></label
+          ><input name="name" required maxlength="60" pattern=".*\\S.*" autocomplete="off" /></label
         ><button class="go">${texts.goOn}</button>
       </form>
     </li>`;

@@ -267,6 +267,7 @@ export default {
   payment_under_way: 'The payment is being processed. Please wait.',
   calendar_unreadable: 'The file is not a readable iCalendar file.',
   homes_unknown: 'The map has no homes or residential streets. Import a population file.',
+  people_imported: 'The city has a population file. Import a new file to change it.',
   people_unknown: 'Import population data first.',
   period_refused: 'The end must come after the start.',
   person_limit_reached: 'You have reached your limit for today.',

@@ -268,6 +268,7 @@ export default {
   payment_under_way: 'Pagamento em curso. Aguarde um momento.',
   calendar_unreadable: 'Não foi possível ler o ficheiro iCalendar.',
   homes_unknown: 'O mapa não tem casas nem ruas residenciais. Importe um ficheiro da população.',
+  people_imported: 'A cidade já tem um ficheiro da população. Importe outro para a alterar.',
   people_unknown: 'Faltam os dados da população. Importe-os primeiro.',
   period_refused: 'O fim tem de ser depois do início.',
   person_limit_reached: 'Já atingiu o seu limite de hoje.',

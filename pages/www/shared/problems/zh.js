@@ -257,6 +257,7 @@ export default {
   payment_under_way: '支付处理中，请稍候。',
   calendar_unreadable: '无法读取这个 iCalendar 文件。',
   homes_unknown: '地图上没有住宅或居住区道路，请导入人口文件。',
+  people_imported: '已经导入了人口文件，如需更改请导入新文件。',
   people_unknown: '请先导入人口数据。',
   period_refused: '结束时间必须晚于开始时间。',
   person_limit_reached: '您今日的领取额度已用完。',

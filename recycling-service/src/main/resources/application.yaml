@@ -113,8 +113,6 @@ yike:
       farthest-slot: 90d
       most-items: 20
       most-under-way: 3
-      carry-per-floor: 500
-      assisted: 2000
       remind-before: 24h
       keeps-addresses: 30d
       rules:

@@ -15,6 +15,7 @@ yike:
     # An order causes about sixteen events here, and no step of it waits for them.
     gather-for: 500ms
     consumes:
+      - organisation.retired.v1
       - store.moved.v1
       - store.owner_left.v1
       - store.listed.v1

@@ -61,7 +61,8 @@ async function askToClose({ record: { id }, write }, standing) {
     successText: commonTexts.saved,
     run: ({ reason, cancel, logins }) =>
       write(async () => {
-        await requestWithRetry('PUT', `/v1/stores/${id}/standing`, { standing, reason: reason || undefined });
+        const path = `/v1/stores/${id}/standing?cancelsAtMost=${open.later.length}`;
+        await requestWithRetry('PUT', path, { standing, reason: reason || undefined });
         // The store may have accepted more since the dialog opened.
         const left = await readOpenItems(id);
         for (const { roundId } of left.rounds)
@@ -104,9 +105,10 @@ async function askForOwner({ record: store, match, write }) {
     run: ({ legalName, registrationNumber: typed, phone, licences, logins }) =>
       write(async () => {
         const registrationNumber = readRegistrationNumber(typed);
-        // The logins go first, because store-service takes another company's name for a correction while one is left.
+        // The logins go first, because store-service takes another name alone for a correction while one is left.
         if (logins) await removeLogins(store.id, open);
-        await changeStore(store, { legalName, registrationNumber, phone, ...(licences && { licences: [] }) }, match);
+        const kept = licences ? [] : store.licences;
+        await changeStore(store, { legalName, registrationNumber, phone, licences: kept }, match);
       }),
   });
 }

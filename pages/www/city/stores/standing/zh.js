@@ -16,7 +16,8 @@ export default {
   phoneMeans: '用于接收催单短信。留空则删除原号码',
   removeLicences: '移除原店主的证照',
   newOwner: '变更店主',
-  newOwnerMeans: '之前的收据仍显示原销售方。商品、评价、历史订单和对账单由新店主接手。变更后请检查收款账户。',
+  newOwnerMeans:
+    '之前的收据仍显示原销售方。商品、评价和未结束的订单由新店主接手，此前的订单对其不可见。变更后请检查收款账户。',
   recordOwner: '登记新店主',
   ownerRecorded: '已登记。请在“登录账号”下邀请新店主。',
   stillOpen: '未了事项',

@@ -187,7 +187,10 @@ class CityAccessIT extends MappedCityTestBase {
                 .on("getPopulation")
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/population"))
                 .on("estimatePopulation")
-                .as(Role.OPERATOR, () -> by(OPERATOR).post("/v1/population-estimates", Map.of("people", 1_000)))
+                .as(Role.OPERATOR, () -> {
+                    removePopulationFile();
+                    return by(OPERATOR).post("/v1/population-estimates", Map.of("people", 1_000));
+                })
                 .on("getGapSummary")
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/gap-summary"))
                 .on("getHomes")

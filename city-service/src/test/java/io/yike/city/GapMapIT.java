@@ -25,6 +25,7 @@ class GapMapIT extends MappedCityTestBase {
     private static final String QUERY = "category=supermarket&minutes=8";
 
     private ApiResponse estimate(int people) {
+        removePopulationFile();
         ApiResponse estimate = city.operator().post("/v1/population-estimates", Map.of("people", people));
         assertThat(estimate.status()).as(estimate.body()).isEqualTo(201);
         return estimate;
@@ -110,6 +111,10 @@ class GapMapIT extends MappedCityTestBase {
 
         city.importPopulation(100, 200);
 
+        assertThat(city.operator()
+                        .post("/v1/population-estimates", Map.of("people", 50_000))
+                        .code())
+                .isEqualTo("people_imported");
         assertThat(get("/v1/population").path("source").asString()).isEqualTo("file");
         assertFlagged(false);
         assertThat(get("/v1/circles/estimated").path("versions").findValues("isPopulationEstimated"))

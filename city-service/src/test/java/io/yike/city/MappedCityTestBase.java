@@ -4,6 +4,8 @@ import io.yike.osm.ExtractWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -12,6 +14,14 @@ import org.springframework.test.context.DynamicPropertySource;
 abstract class MappedCityTestBase extends CityTestBase {
 
     static final int HOUSES = 2 * 39 * 160;
+
+    @Autowired
+    private JdbcClient database;
+
+    /// Removes the population file of another test, because an estimate does not replace one.
+    void removePopulationFile() {
+        database.sql("DELETE FROM people_cell WHERE NOT is_estimated").update();
+    }
 
     /// Sets YIKE_STREETS, the street map variable that city-service shares with the gateway.
     @DynamicPropertySource

@@ -227,6 +227,7 @@ class ContactChangeIT {
         assertThat(operator().put(desk(lin), Map.of("phone", next)).status()).isEqualTo(204);
         operator().put(desk(lin), Map.of("phone", next));
 
+        assertThat(operator().put(desk(lin), Map.of()).status()).isEqualTo(400);
         assertThat(reach(lin).text("/deskIdentity")).isEqualTo(next);
         assertThat(reach(lin).text("/people/0/phone")).isEqualTo(old);
         assertThat(logsIn(next)).isFalse();
@@ -237,7 +238,7 @@ class ContactChangeIT {
         assertThat(operator().put(other, Map.of("phone", old)).code()).isEqualTo("contact_taken");
         assertThat(operator().put(other, Map.of("phone", "12")).status()).isEqualTo(400);
         assertThat(operator()
-                        .put("/v1/residents/" + UUID.randomUUID() + "/desk-verification", Map.of())
+                        .put("/v1/residents/" + UUID.randomUUID() + "/desk-verification", Map.of("phone", ""))
                         .status())
                 .isEqualTo(404);
 
@@ -257,7 +258,7 @@ class ContactChangeIT {
             @Autowired EraseResident erasure, @Autowired TransactionTemplate transaction) {
         Account lin = signUp(old);
         String export = "/v1/residents/" + lin.residentId() + "/record";
-        operator().put(desk(lin), Map.of());
+        operator().put(desk(lin), Map.of("phone", ""));
         assertThat(reach(lin).text("/deskIdentity")).isEqualTo("resident:" + lin.residentId());
         operator().put(desk(lin), Map.of("phone", next));
         assertThat(api.as(Tokens.service()).get(export).body()).contains(next);

@@ -238,6 +238,11 @@ class EmailSignUpIT {
         assertThat(new OAuthClient(api.base()).page("/login").body()).contains("/legal/#imprint");
         assertThat(publish(BrandingFixtures.legalTag(api), "Next").text("/privacyTopics/0"))
                 .isEqualTo("booking");
+        assertThat(api.get("/v1/legal-documents").text("/texts/0/imprint")).isEqualTo("Rua 1");
+        var without = List.of(Map.of("language", "pt", "terms", "Next", "privacy", "P", "imprint", ""));
+        operator()
+                .withHeader("If-Match", BrandingFixtures.legalTag(api))
+                .put("/v1/legal-documents", Map.of("texts", without));
         assertThat(api.get("/v1/branding").body()).doesNotContain("imprint");
     }
 

@@ -427,7 +427,7 @@ class IdentityAccessIT {
                                 .put(
                                         "/v1/residents/" + signedUp(somePhone()).text("/residentId")
                                                 + "/desk-verification",
-                                        Map.of()))
+                                        Map.of("phone", "")))
                 .on("withdrawDeskVerification")
                 .as(
                         Role.OPERATOR,

@@ -97,6 +97,26 @@ class OwnershipIT {
     }
 
     @Test
+    void endsTheRolesForAPartyThatAnOrganisationLoses() {
+        Organisation fleet = identity.organisation("fleet");
+        String path = "/v1/organisations/" + fleet.id();
+        List<String> courier = List.of(IdentityFixtures.someParty("courier"));
+        identity.operator().withHeader("If-Match", "\"1\"").put(path, Map.of("name", "Fleet", "parties", courier));
+        String app = identity.owner(fleet)
+                .post("/v1/clients", Map.of("name", "App", "roles", List.of("courier"), "parties", courier))
+                .text("/clientId");
+
+        identity.operator().withHeader("If-Match", "\"2\"").put(path, Map.of("name", "Fleet", "parties", List.of()));
+
+        assertThat(api.anonymous().get("/v1/ended-tokens").body()).contains(app);
+        assertThat(jdbc.sql("SELECT role FROM membership WHERE subject_id = ?")
+                        .param(app)
+                        .query(String.class)
+                        .list())
+                .isEmpty();
+    }
+
+    @Test
     void returnsNotFoundForDataOfAnotherOrganisation() {
         Client client = identity.platformClient(others);
         User user = identity.user();

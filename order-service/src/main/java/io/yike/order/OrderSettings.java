@@ -60,11 +60,11 @@ public record OrderSettings(
     /// @param storePriceAllowance Amount added to that limit for each unit, in minor units.
     public record Basket(
             @Min(1) long largestTotal,
-            @DefaultValue("50000") @PositiveOrZero long largestDeclaredValue,
+            @PositiveOrZero long largestDeclaredValue,
             @NotNull Duration furthestWindow,
             @NotNull Duration shortestWindow,
             @NotNull Duration longestWindow,
-            @DefaultValue("10000") @PositiveOrZero long takeBackFrom,
+            @PositiveOrZero long takeBackFrom,
             @DefaultValue("200") @Min(100) @Max(100_000) int storePricePercent,
             @DefaultValue("2000") @PositiveOrZero long storePriceAllowance) {
 

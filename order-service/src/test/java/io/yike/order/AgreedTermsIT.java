@@ -127,14 +127,17 @@ class AgreedTermsIT extends Journey {
     }
 
     @Test
-    void refusesOneCostlySubstituteForManyCheapPieces() {
+    void oneLargeSubstituteForManySmallPiecesCostsThePlatformNothing() {
         var teas = with(with(TEA, "quantity", 10), "substitution", "allowed");
         UUID orderId = placeAuthorised(with(delivery(), "lines", List.of(teas)));
 
         var lines = List.of(line(1, "caviar", 1, "substituted", 6400));
         sendStoreEvent("store.offer_accepted.v1", orderId, offerAccepted(orderId, offer(orderId, STORE, 1), lines));
 
-        assertThat(awaitState(orderId, "unfulfilled").path("reason").asString()).isEqualTo("price_higher");
+        assertThat(awaitState(orderId, "accepted")
+                        .at("/lines/0/filled/unitPrice/amount")
+                        .asInt())
+                .isEqualTo(6400);
     }
 
     @Test

@@ -356,6 +356,7 @@ class DirectPaymentIT extends CouponJourney {
                 .isEqualTo("way_not_offered");
 
         asOperator().put(WECHAT, with(ID, "ways", Map.of("wechat_h5", true, "wechat_native", false)));
+        asOperator().put(WECHAT, with(ID, "ways", Map.of("wechat_jsapi", true)));
         asOperator().put(WECHAT, ID);
         Map<String, Object> anotherId = Map.of("merchantId", "1900000110");
         assertThat(asOperator()

@@ -110,7 +110,7 @@ class BinsPageTest extends PageTest {
         select(page, "schedule").selectOption("As its material");
         save(page);
         assertThat(api.received("PUT /v1/bins/second"))
-                .isEqualTo(json("{'materialCode': 'green', 'volumeLitres': 1500}"));
+                .isEqualTo(json("{'materialCode': 'green', 'volumeLitres': 1500, 'schedule': null}"));
         press(page, "Add a bin");
         select(page, "materialCode").selectOption("Paper");
         save(page);

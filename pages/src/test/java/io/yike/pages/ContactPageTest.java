@@ -74,7 +74,9 @@ class ContactPageTest extends PageTest {
         assertThat(sent).hasSize(3);
         assertThat(sent.getFirst()).isEqualTo(Map.of("phone", "+351912345678"));
         assertThat(sent.get(1)).containsEntry("contact", Map.of("phone", "+351912000001"));
-        assertThat(sent.getLast()).isEqualTo(Map.of("codeId", "5", "code", "482913"));
+        assertThat(sent.getLast())
+                .containsAllEntriesOf(Map.of("codeId", "5", "code", "482913"))
+                .containsEntry("currentPassword", null);
     }
 
     private Page open(String path, int width) {

@@ -77,7 +77,7 @@ class CorrectionsPageTest extends PageTest {
         screenshot(page, "counter-order-details");
         press(page, "保存");
         assertThat(api.received("PUT " + path + "/hand-over"))
-                .isEqualTo(FakeRecycling.json(handOver.replace("1 号", "11 号")));
+                .isEqualTo(FakeRecycling.json(handOver.replace("1 号", "11 号").replace("0001'", "0001', 'note': null")));
 
         press(page, "更多");
         press(page, "修改");

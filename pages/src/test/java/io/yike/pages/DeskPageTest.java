@@ -236,7 +236,8 @@ class DeskPageTest extends PageTest {
         JsonNode facility = api.received("PUT /v1/facilities/f");
         assertThat(facility.path("phone").asString()).isEqualTo("+8613800000001");
         assertThat(facility.path("fairUse"))
-                .isEqualTo(json("{'coolDown': {'noShows': 2, 'withinDays': 30, 'days': 7}, 'overdueBlocks': true}"));
+                .isEqualTo(json("{'perWeek': null, 'coolDown': {'noShows': 2, 'withinDays': 30, 'days': 7},"
+                        + " 'overdueBlocks': true}"));
     }
 
     @Test
@@ -249,7 +250,8 @@ class DeskPageTest extends PageTest {
         press(page, "Continue");
         page.getByLabel("Out of service").check();
         submit(page, "locker");
-        assertThat(api.received("PUT /v1/cells/c")).isEqualTo(json("{'lockId': 'lock-1', 'retired': true}"));
+        assertThat(api.received("PUT /v1/cells/c"))
+                .isEqualTo(json("{'lockId': 'lock-1', 'offlineCode': null, 'retired': true}"));
 
         String medicines = "/v1/facilities/f/medicines";
         String plasters = "{'medicineId': 'm', 'name': 'Plasters', 'perPersonPerDay': 2, 'version': 1, 'retired': %s}";

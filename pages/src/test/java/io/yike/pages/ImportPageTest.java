@@ -212,8 +212,8 @@ class ImportPageTest extends PageTest {
 
         assertThat(sheet).hasCount(0);
         assertThat(uploads.get(uploads.size() - 2))
-                .isEqualTo("[{name=Dairy, ageRestricted=false, picture=goods/carton/sky},"
-                        + " {name=Hard Seltzer, licence=alcohol, ageRestricted=true}]");
+                .isEqualTo("[{name=Dairy, licence=null, ageRestricted=false, picture=goods/carton/sky},"
+                        + " {name=Hard Seltzer, licence=alcohol, ageRestricted=true, picture=null}]");
         assertThat(uploads.getLast()).contains("/imports?");
     }
 

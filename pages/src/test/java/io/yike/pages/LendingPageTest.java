@@ -185,7 +185,8 @@ class LendingPageTest extends PageTest {
         press(page, "Edit");
         page.getByLabel("Phone number (optional)").fill("");
         press(page, "Save");
-        assertThat(api.received("PUT " + BORROWERS + "/lin")).isEqualTo(json("{'name': 'Lin Wei', 'number': '0042'}"));
+        assertThat(api.received("PUT " + BORROWERS + "/lin"))
+                .isEqualTo(json("{'name': 'Lin Wei', 'phone': null, 'number': '0042'}"));
         assertThat(page.locator("dialog")).hasCount(0);
         page.locator(".known").first().click();
         press(page, "Erase");

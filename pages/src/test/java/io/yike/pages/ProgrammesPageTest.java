@@ -107,10 +107,22 @@ class ProgrammesPageTest extends PageTest {
         api.stub("PUT /v1/programmes/p1/members/m1", unlinked);
         api.lists("/v1/programmes/p1/members", unlinked);
         page.locator("dialog button.big").click();
-        assertThat(api.received("PUT /v1/programmes/p1/members/m1").has("phone"))
-                .isFalse();
+        assertThat(api.received("PUT /v1/programmes/p1/members/m1")
+                        .path("phone")
+                        .isNull())
+                .isTrue();
         page.waitForURL(url -> url.contains("member=m2"));
         assertThat(page.locator("main")).containsText("Card only");
+
+        api.stub("GET /v1/residents/m2/erasure-preview", """
+                {'waitsFor': [], 'bookings': [], 'debts': [],
+                 'losses': {'credit': %s, 'cancellationFees': %1$s, 'cashRefunds': %s, 'total': %2$s}}""".formatted(euros(0), euros(250)));
+        api.stub("POST /v1/erasures", "{'erasureId': 'e1', 'residentId': 'm2', 'state': 'waiting'}");
+        press(page, "Erase personal data");
+        assertThat(page.locator("dialog")).containsText("€2.50 will be lost");
+        screenshot(page, "programme-member-erase");
+        page.locator("dialog button.big").click();
+        assertThat(api.received("POST /v1/erasures").path("lossAtMost")).isEqualTo(json(euros(250)));
 
         page.getByText("Print 1 card").click();
         assertThat(page.locator(".member-card")).containsText("4820 1937 5561 0284");

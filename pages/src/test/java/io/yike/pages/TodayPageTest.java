@@ -95,6 +95,36 @@ class TodayPageTest extends PageTest {
     }
 
     @Test
+    void removesAFormerOwnersConnectionsAfterAQuestion() {
+        FakeLedger ledger = openCity();
+        overview(ledger, 0, List.of(), List.of());
+        ledger.list(
+                "/v1/connection-reviews",
+                List.of(Map.of(
+                        "storeId",
+                        FakeStore.ID,
+                        "since",
+                        ledger.time(),
+                        "urls",
+                        List.of("https://till.example/hook"),
+                        "machineCode",
+                        "4004512345")));
+        var api = new FakeRecycling(platform);
+        String decision = "POST /v1/connection-reviews/" + FakeStore.ID + "/decision";
+        api.stub(decision, "{}");
+        Page page = browsers.open(platform.uri() + "/city/?view=stuck", 390, "en");
+
+        assertThat(page.locator(".stuck > li")).containsText("till.example · 4004512345");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        screenshot(page, "connection-review");
+        press(page, "Remove");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("no events or tickets");
+        page.locator("dialog button.big").click();
+
+        assertThat(api.received(decision)).isEqualTo(FakeRecycling.json("{'keep': false}"));
+    }
+
+    @Test
     void showsAQuietDay() {
         overview(openCity(), 0, List.of(), List.of());
         Page page = browsers.open(platform.uri() + "/city/", 390, "pt-PT");

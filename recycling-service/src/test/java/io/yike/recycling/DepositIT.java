@@ -45,6 +45,18 @@ class DepositIT extends RecyclingTestBase {
     }
 
     @Test
+    void aScheduledPriceKeepsTheDepositThatItOmits() {
+        Map<String, Object> price =
+                new HashMap<>(RecyclingFixture.price(130, city.now().plusSeconds(30)));
+        price.remove("perPiece");
+
+        ApiResponse next = city.operator().post("/v1/material-prices", price);
+        clock.advance(Duration.ofSeconds(31));
+
+        assertThat(next.text("/perPiece/amount")).isEqualTo("10");
+    }
+
+    @Test
     void bottlesAreCreditedByTheResidentsCountAndCorrected() {
         Bin bin = city.bin();
 

@@ -452,6 +452,9 @@ class PickupsIT extends RecyclingTestBase {
         assertThat(amended.text("/contact")).isEqualTo("Grandma Lin");
         assertThat(amended.text("/address")).contains("Lane 88");
         assertThat(amended.text("/photoIds/0")).isEqualTo(photo.toString());
+        assertThat(amend(resident, pickup, Map.of("standing", RecyclingFixture.itemLocation(0, true)))
+                        .text("/standing/note"))
+                .contains("knock");
         assertThat(outcome(pickup, Map.of("outcome", "collected")).status()).isEqualTo(200);
         clock.advance(Duration.ofDays(31));
         eraseOldAddresses.erase();

@@ -104,6 +104,8 @@ final class RecyclingFixture {
                 "plastic",
                 "perKilogram",
                 Map.of("amount", amount, "currency", "CNY"),
+                "perPiece",
+                money(0),
                 "validFrom",
                 from.toString());
     }

@@ -127,6 +127,8 @@ class SchedulesIT extends WithBins {
         assertThat(nextVisit(point)).isEqualTo(monday);
         assertThat(route(crewId)).hasSize(2);
         setHolidays(monday.toString());
+        city.newCrew(Map.of("materials", List.of("organic")));
+        assertThat(nextVisit(point)).isEqualTo(monday.plusDays(1));
         crew(Map.of("worksOnHolidays", true));
         assertThat(nextVisit(point)).isEqualTo(monday);
     }

@@ -139,6 +139,18 @@ class ConfirmationIT {
     }
 
     @Test
+    void anOperatorsRenamingConfirmsNothing() {
+        Map<String, Object> profile = city.profile("New", 0);
+        profile.put("licences", PHARMACY);
+        UUID store = UUID.fromString(chain.post("/v1/stores", profile).text("/id"));
+
+        ApiResponse renamed = edit(city.operator(), store, 1, "name", "Renamed");
+
+        assertThat(renamed.text("/confirmed")).isEqualTo("false");
+        assertThat(renamed.text("/proposed/licences/0/number")).isEqualTo("made-up");
+    }
+
+    @Test
     void aChainsProposalSurvivesItsOtherEdits() {
         UUID store = city.store("Store", 0, profile -> profile.put("chainId", chainId));
         edit(chain, store, 1, "point", city.point(900));

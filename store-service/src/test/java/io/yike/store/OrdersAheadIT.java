@@ -3,6 +3,7 @@ package io.yike.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
+import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.PublishedEvents;
@@ -408,11 +409,43 @@ class OrdersAheadIT {
     }
 
     @Test
-    void closingUntilAfterTheSlotEndsItsOrderAtOnce() {
+    void closingUntilAfterTheSlotEndsItsOrderOnlyWithConsent() {
         UUID order = hold(Map.of());
+        var closure = Map.of(
+                "state", "closed", "until", start.plus(Duration.ofDays(1)).toString());
+
+        ApiResponse refused = city.pos(store).put(path + "/availability", closure);
+        assertThat(refused.code()).isEqualTo("orders_affected");
+        assertThat(refused.text("/fields/0/message")).contains("cancelsAtMost to 1");
+        assertThat(city.pos(store).get(path + "/availability").text("/state")).isEqualTo("open");
+        city.pos(store).put(path + "/availability?cancelsAtMost=1", closure);
+
+        assertThat(city.awaitRouting(order, "failed").path("reason").asString()).isEqualTo("store_closed");
+    }
+
+    @Test
+    void anotherTimeZoneNeedsConsentToo() {
+        moveToAnAfternoon();
+        var hours = Map.of("weekly", StoreFixtures.everyDay("12:00", "20:00"));
+        edit(Map.of("hours", hours));
+        hold(Map.of());
+        Map<String, Object> moved = city.profile("Moved", 0);
+        moved.putAll(Map.of("hours", hours, "timeZone", "UTC"));
+
+        ApiResponse refused = city.operator()
+                .withHeader("If-Match", city.operator().get(path).header("ETag"))
+                .put(path, moved);
+
+        assertThat(refused.code()).isEqualTo("orders_affected");
+    }
+
+    @Test
+    void aShortPauseIsNeverRefused() {
+        UUID order = hold(Map.of());
+        advanceTo(start.minus(Duration.ofMinutes(30)));
 
         setState(Map.of(
-                "state", "closed", "until", start.plus(Duration.ofHours(1)).toString()));
+                "state", "paused", "until", start.plus(Duration.ofMinutes(80)).toString()));
 
         assertThat(city.awaitRouting(order, "failed").path("reason").asString()).isEqualTo("store_closed");
     }

@@ -91,6 +91,32 @@ class SameGoodsIT {
     }
 
     @Test
+    void aBareCodeDoesNotMeanOtherGoodsOnceTheNearerStoreHasSoldOut() {
+        city.pos(near)
+                .post(
+                        "/v1/stores/" + near + "/items/1/counts",
+                        Map.of("quantity", 0, "countedAt", clock.instant().toString()));
+        index.catchUp();
+        var lines = List.of(Map.of("sku", "1", "quantity", 1));
+        var quote = Map.of("fulfilment", "pickup", "destination", city.point(0), "lines", lines);
+
+        assertThat(api.as(Tokens.service()).post("/v1/serviceability", quote).text("/serviceable"))
+                .isEqualTo("false");
+        city.awaitRouting(city.place("1", 1), "failed");
+        assertThat(city.stockOf(far, "1")).isEqualTo("9/0/0");
+    }
+
+    @Test
+    void aPlanDoesNotMoveABareCodeToOtherGoods() {
+        index.catchUp();
+        var lines = List.of(Map.of("sku", "1", "quantity", 1), Map.of("sku", "7", "quantity", 1));
+        var cart = Map.of("fulfilment", "pickup", "destination", city.point(0), "lines", lines);
+
+        assertThat(api.anonymous().post("/v1/cart-plans", cart).json().path("groups"))
+                .hasSize(2);
+    }
+
+    @Test
     void anItemWithoutASizeDoesNotHideTheSixPack() {
         sells(far, "7,Fizzy pop," + COLA + ",Drinks");
         sells(city.store("Farthest", 1500), "3,Party cola 6x500ml," + COLA + ",Drinks");
@@ -372,6 +398,20 @@ class SameGoodsIT {
 
         sells(near, "misc,Candles,,Household");
         assertThat(names("")).contains("Candles");
+    }
+
+    @Test
+    void aCounterOrderCannotSellCigarettesUnderAnUnknownItemNumber() {
+        UUID order = UUID.randomUUID();
+        Map<String, Object> line = new HashMap<>(city.line(1, "misc", 1, false));
+        line.put("name", "Cigarettes");
+        Map<String, Object> placed = city.placed(order, List.of(line));
+        placed.putAll(Map.of("kind", "counter", "storeId", near));
+
+        city.sendEvent("order.placed.v1", order, 1, placed);
+        city.authorise(order, clock.instant().plusSeconds(600));
+
+        assertThat(city.awaitRouting(order, "failed").toString()).contains("licence_missing");
     }
 
     private Map<String, Object> seenNear(int number, String sku) {

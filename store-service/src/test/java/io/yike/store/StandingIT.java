@@ -97,7 +97,10 @@ class StandingIT {
         assertThat(city.awaitRouting(later, "scheduled").path("storeId").asString())
                 .isEqualTo(store.toString());
 
-        decide("suspended");
+        Map<String, String> suspension = Map.of("standing", "suspended");
+        assertThat(city.operator().put(path + "/standing", suspension).code()).isEqualTo("orders_affected");
+        city.operator().put(path + "/standing?cancelsAtMost=1", suspension);
+        index.catchUp();
 
         city.awaitOffer(offered, other);
         await().untilAsserted(() ->
@@ -167,6 +170,30 @@ class StandingIT {
     }
 
     @Test
+    void anotherNameAndNumberAreAnotherOwnerAlthoughALoginStays() {
+        nameCompany("First Ltd", "111");
+        nameCompany("First Ltd", "112");
+        nameCompany("First Limited", "112");
+        Instant beforeSale = clock.instant();
+        nameCompany("Second Ltd", "222");
+
+        assertThat(Instant.parse(awaitDeparture().path("at").asString())).isAfter(beforeSale);
+    }
+
+    private void nameCompany(String name, String number) {
+        clock.advance(Duration.ofSeconds(1));
+        Map<String, Object> profile = city.profile("Corner", 0);
+        profile.remove("chainId");
+        profile.putAll(Map.of("legalName", name, "registrationNumber", number));
+        String version = city.operator().get(path).header("ETag");
+        assertThat(city.operator()
+                        .withHeader("If-Match", version)
+                        .put(path, profile)
+                        .text("/legalName"))
+                .isEqualTo(name);
+    }
+
+    @Test
     void theOwnerLeavesWithARetirementButNotWithASuspension() {
         decide("suspended");
         Instant suspended = clock.instant();
@@ -175,6 +202,22 @@ class StandingIT {
         JsonNode left = awaitDeparture();
         assertThat(Instant.parse(left.path("at").asString())).isAfter(suspended);
         assertThat(left.path("retired").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aNewOwnersFirstStockFigureIsNotMeasuredAgainstTheFormerTill() {
+        ApiClient pos = city.pos(store);
+        String tea = path + "/items/tea";
+        var price = Map.of("amount", 900, "currency", "CNY");
+        pos.put(path + "/till", Map.of("ringsUpOrders", false));
+        pos.put(tea, Map.of("name", "Tea", "price", price, "onHand", 100));
+        pos.post(tea + "/adjustments", Map.of("delta", -40, "reason", "damaged"));
+        DispatchStub.allLoginsAreRemoved(store);
+
+        sellTo("Second Ltd");
+
+        ApiResponse sent = pos.put(tea, Map.of("name", "Tea", "price", price, "onHand", 61));
+        assertThat(sent.json().path("onHand").asInt()).isEqualTo(61);
     }
 
     @Test
@@ -220,6 +263,25 @@ class StandingIT {
         assertThat(pos.get(path + "/offers").json().path("items").findValuesAsString("id"))
                 .containsExactly(open.toString());
         assertThat(pos.post("/v1/offers/" + open + "/accept").text("/state")).isEqualTo("accepted");
+    }
+
+    @Test
+    void anotherCompanyGetsNoLicenceByOmission() {
+        store = city.store("Pharmacy", 0, profile -> {
+            profile.put("legalName", "First Ltd");
+            profile.put("licences", List.of(Map.of("licence", "medicine", "number", "M-1")));
+        });
+        path = "/v1/stores/" + store;
+        DispatchStub.allLoginsAreRemoved(store);
+        ApiClient operator =
+                city.operator().withHeader("If-Match", city.operator().get(path).header("ETag"));
+        Map<String, Object> sold = city.profile("Pharmacy", 0);
+        sold.put("legalName", "Second Ltd");
+
+        assertThat(operator.put(path, sold).text("/fields/0/field")).isEqualTo("licences");
+
+        sold.put("licences", List.of());
+        assertThat(operator.put(path, sold).json().path("licences")).isEmpty();
     }
 
     @Test

@@ -105,6 +105,14 @@ class TillIT {
     }
 
     @Test
+    void aFigureWithoutASourceStartsCountingAnUncountedItem() {
+        pos.put(path + "/till", Map.of("ringsUpOrders", false));
+        update(pos, Map.of("uncounted", true));
+
+        assertThat(update(pos, Map.of("onHand", 5)).text("/onHand")).isEqualTo("5");
+    }
+
+    @Test
     void yikesOwnExportIsNoFigureOfTheTill() {
         sell(4);
 

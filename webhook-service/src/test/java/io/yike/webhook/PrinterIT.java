@@ -276,6 +276,29 @@ class PrinterIT extends WebhookTestBase {
     }
 
     @Test
+    void aRetiredOrganisationLosesItsWebhooks() {
+        hook(platform, "order.*");
+        String party = api.as(platform).get("/v1/webhook-endpoints").text("/items/0/party");
+        UUID id = UUID.randomUUID();
+
+        sender.send(
+                "/identity-service",
+                "organisation.retired.v1",
+                id,
+                1,
+                Map.of(
+                        "retirementId", id,
+                        "organisationId", party.replace("platform:", ""),
+                        "retiredAt", clock.instant().toString()));
+
+        await().until(() -> api.as(platform)
+                .get("/v1/webhook-endpoints")
+                .json()
+                .path("items")
+                .isEmpty());
+    }
+
+    @Test
     void aNewOwnerGetsNeitherTheFormerOwnersEventsNorTheirTickets() {
         UUID accepted = publish(scenario, "order.accepted.v1");
         await().until(() -> api.as(clerk).get("/v1/events/" + accepted).status() == 200);

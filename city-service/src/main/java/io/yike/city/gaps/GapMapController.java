@@ -45,6 +45,7 @@ import io.yike.kit.security.Role;
 import io.yike.osm.Box;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -98,12 +99,8 @@ class GapMapController implements GapMapApi {
     public ResponseEntity<PopulationStatusJson> getPopulation() {
         currentCaller.get().require(Role.OPERATOR);
         List<PopulatedCell> cells = population.list();
-        SourceEnum source = cells.stream()
-                .findFirst()
-                .map(cell -> cell.isEstimated() ? SourceEnum.ESTIMATE : SourceEnum.FILE)
-                .orElse(SourceEnum.NONE);
         return ResponseEntity.ok(new PopulationStatusJson()
-                .source(source)
+                .source(source(cells))
                 .people(cells.stream().mapToLong(PopulatedCell::people).sum())
                 .asOf(timeOrNull(population.findCensus().map(Census::importedAt).orElse(null)))
                 .districts(cells.stream()
@@ -114,6 +111,13 @@ class GapMapController implements GapMapApi {
                         .limit(MAX_DISTRICTS)
                         .toList())
                 .map(json(cityHomes.get())));
+    }
+
+    private static SourceEnum source(List<PopulatedCell> cells) {
+        return cells.stream()
+                .findFirst()
+                .map(cell -> cell.isEstimated() ? SourceEnum.ESTIMATE : SourceEnum.FILE)
+                .orElse(SourceEnum.NONE);
     }
 
     private @Nullable MapHomesJson json(MapHomes map) {
@@ -145,8 +149,9 @@ class GapMapController implements GapMapApi {
         ImportSettings settings = settingsFactory.create("wgs84", settingsFactory.options(null, null, null));
         return Uploads.IMPORTS.run(() -> {
             MapHomes map = cityHomes.get();
-            Optional<Register> places =
-                    Boolean.FALSE.equals(body.getImportsOutlets()) ? Optional.empty() : mapOutlets.read(settings);
+            boolean importsOutlets = Objects.requireNonNullElseGet(
+                    body.getImportsOutlets(), () -> population.list().isEmpty());
+            Optional<Register> places = importsOutlets ? mapOutlets.read(settings) : Optional.empty();
             return idempotency.once(
                     "estimatePopulation",
                     idempotencyKey,
@@ -161,6 +166,9 @@ class GapMapController implements GapMapApi {
         if (homes.isEmpty()) {
             throw Refusals.unprocessable(
                     "homes_unknown", "The city's map has no homes or residential streets", "people");
+        }
+        if (source(population.list()) == SourceEnum.FILE) {
+            throw Refusals.unprocessable("people_imported", "The city has a population file", "people");
         }
         population.replace(ids.next(), PopulatedHomes.estimate(people, homes), homes.size(), clock.instant());
         PopulationEstimateJson estimate = new PopulationEstimateJson(people, homes.size(), method(map), 0);

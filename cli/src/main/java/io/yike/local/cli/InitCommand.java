@@ -1,5 +1,6 @@
 package io.yike.local.cli;
 
+import io.yike.facts.Amount;
 import io.yike.facts.CityFacts;
 import io.yike.facts.InvalidSetting;
 import io.yike.local.backup.RestoreBackup;
@@ -278,7 +279,7 @@ final class InitCommand implements Callable<Integer> {
                             + "To translate them, download a language file under Settings on the operator's page.%n",
                     language.getDisplayLanguage(Locale.ENGLISH));
         }
-        if (!Countries.hasTariffs(money)) {
+        if (!Amount.areKnownFor(money)) {
             out.println("Yike has no typical prices for " + money + ": review the section tariffs in the settings.");
         }
         if (FolderKind.hasDemoCity(folder)) {

@@ -2,7 +2,6 @@ package io.yike.local.settings;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -14,11 +13,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/// The defaults that `yike init` suggests for a country and its currency.
+/// The defaults that `yike init` suggests for a country.
 public final class Countries {
 
     private static final Properties TABLE = load();
-    private static final String UNKNOWN_FEE = "3";
 
     private Countries() {}
 
@@ -57,15 +55,6 @@ public final class Countries {
                 .filter(language -> !language.equals("en"))
                 .map(language -> language + ",en")
                 .orElse("en");
-    }
-
-    /// Whether the starting tariffs fit the currency. If not, the operator must review them.
-    public static boolean hasTariffs(Currency currency) {
-        return TABLE.containsKey(currency.getCurrencyCode());
-    }
-
-    static BigDecimal usualDeliveryFee(Currency currency) {
-        return new BigDecimal(Objects.requireNonNullElse(TABLE.getProperty(currency.getCurrencyCode()), UNKNOWN_FEE));
     }
 
     private static Stream<String> row(String country) {

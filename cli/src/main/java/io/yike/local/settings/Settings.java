@@ -1,5 +1,6 @@
 package io.yike.local.settings;
 
+import io.yike.facts.Amount;
 import io.yike.facts.CityFacts;
 import io.yike.facts.InvalidSetting;
 import java.io.IOException;

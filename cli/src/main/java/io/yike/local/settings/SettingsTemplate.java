@@ -1,5 +1,6 @@
 package io.yike.local.settings;
 
+import io.yike.facts.Amount;
 import java.util.Currency;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.yike.local.stack;
 
-import io.yike.local.settings.Amount;
+import io.yike.facts.Amount;
 import io.yike.local.settings.InvalidSettings;
 import io.yike.local.settings.ServiceCatalog;
 import io.yike.local.settings.Setting;

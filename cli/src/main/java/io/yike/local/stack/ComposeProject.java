@@ -1,7 +1,7 @@
 package io.yike.local.stack;
 
+import io.yike.facts.Amount;
 import io.yike.local.engine.Folders;
-import io.yike.local.settings.Amount;
 import io.yike.local.settings.Setting;
 import io.yike.local.settings.Settings;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.yike.local.stack;
 
+import io.yike.facts.Amount;
 import io.yike.facts.InvalidSetting;
 import io.yike.facts.LanguageFiles;
-import io.yike.local.settings.Amount;
 import io.yike.local.settings.InvalidSettings;
 import io.yike.local.settings.ServiceCatalog;
 import io.yike.local.settings.Setting;

@@ -3,7 +3,7 @@ package io.yike.local.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.yike.local.settings.Amount;
+import io.yike.facts.Amount;
 import io.yike.local.settings.Settings;
 import io.yike.local.stack.DataFolder;
 import io.yike.local.stack.Databases;

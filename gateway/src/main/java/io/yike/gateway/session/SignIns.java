@@ -46,8 +46,7 @@ class SignIns {
     /// Ends the sign-in from which the session came.
     ///
     /// @param everywhere true for all browsers, false for the session's browser only
-    /// @return false with an external issuer, or if an earlier release of identity-service cannot end a single
-    ///     sign-in
+    /// @return false with an external issuer, or if identity-service does not know the user or the sign-in
     Mono<Boolean> end(Session session, boolean everywhere) {
         String signIn = everywhere ? "" : signIn(session);
         if (signIn == null) {
@@ -76,7 +75,7 @@ class SignIns {
                 : Mono.error(new IllegalStateException("identity-service returned " + status));
     }
 
-    /// Returns the path segment for the token's `sid` claim; null for a token from an earlier release.
+    /// Returns the path segment for the token's `sid` claim; null if it has none.
     private static @Nullable String signIn(Session session) {
         try {
             String name =

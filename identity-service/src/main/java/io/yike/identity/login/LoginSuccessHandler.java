@@ -11,7 +11,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.web.authentication.SavedRequestAwareAuthenticationSuccessHandler;
 
 /// After a login, extends the session to the lifetime of a refresh token; an anonymous session lasts half an hour. Then
-/// redirects to the destination in the URL, or else to the one that an earlier release stored in the session.
+/// redirects to the destination in the URL, or else to the request that Spring Security saved.
 final class LoginSuccessHandler extends SavedRequestAwareAuthenticationSuccessHandler {
 
     private final Duration sessionLifetime;

@@ -1,10 +1,14 @@
 package io.yike.identity.organisation;
 
+import io.yike.contracts.event.OrganisationRetired;
 import io.yike.identity.mandate.Mandates;
 import io.yike.identity.organisation.domain.Organisation;
 import io.yike.identity.organisation.domain.OrganisationKind;
 import io.yike.identity.organisation.domain.Party;
 import io.yike.identity.revocation.EndedTokens;
+import io.yike.kit.event.Outbox;
+import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.Row;
 import java.time.Clock;
 import java.time.Instant;
@@ -27,14 +31,24 @@ public class EditOrganisation {
     private final Mandates mandates;
     private final EndedTokens endedTokens;
     private final JdbcClient jdbc;
+    private final Outbox outbox;
+    private final Ids ids;
     private final Clock clock;
 
     EditOrganisation(
-            Organisations organisations, Mandates mandates, EndedTokens endedTokens, JdbcClient jdbc, Clock clock) {
+            Organisations organisations,
+            Mandates mandates,
+            EndedTokens endedTokens,
+            JdbcClient jdbc,
+            Outbox outbox,
+            Ids ids,
+            Clock clock) {
         this.organisations = organisations;
         this.mandates = mandates;
         this.endedTokens = endedTokens;
         this.jdbc = jdbc;
+        this.outbox = outbox;
+        this.ids = ids;
         this.clock = clock;
     }
 
@@ -67,13 +81,36 @@ public class EditOrganisation {
         if (!organisations.replace(edited, organisation.version())) {
             return Optional.empty();
         }
+        organisation.parties().stream()
+                .filter(party ->
+                        !parties.contains(party) && !edited.ownParties().contains(party))
+                .forEach(party -> revokeParty(edited, party));
         residentsOnlyIn(edited, organisation).forEach(resident -> mandates.giveOwn(organisation.id(), resident));
         residentsOnlyIn(organisation, edited).forEach(resident -> mandates.endOwn(organisation.id(), resident));
         organisation.kinds().stream().filter(kind -> !edited.is(kind)).forEach(kind -> revokeKind(edited, kind));
         if (retires) {
             revokeAllAccess(edited, now);
+            var event = new OrganisationRetired(ids.next(), edited.id(), now);
+            outbox.append(new OutgoingEvent(
+                    OrganisationRetired.TYPE, event.retirementId().toString(), 1, event));
         }
         return Optional.of(edited);
+    }
+
+    /// Deletes the roles for a party from the organisation's clients and users, and revokes their tokens. A resident
+    /// keeps their own login, as when they end the mandate themselves.
+    private void revokeParty(Organisation organisation, Party party) {
+        jdbc.sql("""
+                DELETE FROM membership m USING subject s
+                WHERE s.id = m.subject_id AND s.organisation_id = :id AND m.party = :party
+                  AND (s.kind = 'client' OR m.role <> 'resident')
+                RETURNING m.subject_id
+                """)
+                .param("id", organisation.id())
+                .param("party", party.toString())
+                .query(Row.to(row -> row.text("subject_id")))
+                .set()
+                .forEach(endedTokens::revoke);
     }
 
     /// Deletes the memberships for a kind that the organisation no longer has, and revokes their holders' tokens.

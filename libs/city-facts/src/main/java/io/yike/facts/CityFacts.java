@@ -66,7 +66,7 @@ public record CityFacts(
                 text(settings, "name").orElse(""),
                 text(settings, "second-name").orElse(""),
                 country,
-                currency(text(settings, "currency").orElse("CNY")),
+                parseCurrency(settings.apply("currency")),
                 zone(text(settings, "zone").orElse("Asia/Shanghai")),
                 languages(text(settings, "languages").orElse("zh,en")),
                 text(settings, "centre").map(CityFacts::centre).or(() -> bounds.map(Bounds::centre)),
@@ -125,7 +125,9 @@ public record CityFacts(
                 .findAny();
     }
 
-    private static Currency currency(String text) {
+    /// Parses an ISO 4217 code. Without one, the currency is CNY.
+    public static Currency parseCurrency(String setting) {
+        String text = setting.isBlank() ? "CNY" : setting.strip();
         return Currency.getAvailableCurrencies().stream()
                 .filter(each -> each.getCurrencyCode().equalsIgnoreCase(text) && each.getDefaultFractionDigits() >= 0)
                 .findAny()

@@ -1,6 +1,9 @@
 package io.yike.kit;
 
+import io.yike.facts.Amount;
+import io.yike.facts.CityFacts;
 import java.security.Security;
+import java.util.Currency;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +43,12 @@ public final class KitEnvironment implements EnvironmentPostProcessor {
         }
         // Without a collector, spans are not recorded. Logs and events still carry their trace ids.
         derived.put("management.tracing.sampling.probability", collector.isBlank() ? "0.0" : "1.0");
+        Currency currency = CityFacts.parseCurrency(environment.getProperty("yike.city.currency", ""));
+        for (Amount amount : Amount.values()) {
+            derived.put(
+                    amount.property(),
+                    amount.startingValue(currency).unscaledValue().longValueExact());
+        }
         environment.getPropertySources().addLast(new MapPropertySource("yike-kit", derived));
     }
 

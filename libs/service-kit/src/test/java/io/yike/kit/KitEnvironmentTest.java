@@ -38,6 +38,17 @@ class KitEnvironmentTest {
         assertThat(after(Map.of(probability, "0.1")).getProperty(probability)).isEqualTo("0.1");
     }
 
+    @Test
+    void theStartingTariffsFollowTheCurrencyUnlessTheyAreSet() {
+        String fee = "yike.order.terms.fee.base";
+
+        assertThat(after(Map.of()).getProperty(fee)).isEqualTo("400");
+        assertThat(after(Map.of("yike.city.currency", "EUR")).getProperty(fee)).isEqualTo("250");
+        assertThat(after(Map.of("yike.city.currency", "KRW")).getProperty(fee)).isEqualTo("3000");
+        assertThat(after(Map.of("yike.city.currency", "EUR", fee, "190")).getProperty(fee))
+                .isEqualTo("190");
+    }
+
     private static StandardEnvironment after(Map<String, Object> settings) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("test", settings));

@@ -234,6 +234,7 @@ final class Announcements {
                 .total(moneyOrNull(line.item().forAll()))
                 .weightGrams(line.item().weightGrams())
                 .seenAtStoreId(line.item().seenAtStoreId())
+                .name(order.takenAt() == null ? null : line.item().name())
                 .unlisted(
                         unlisted == null
                                 ? null

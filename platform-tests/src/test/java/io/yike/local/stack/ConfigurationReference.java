@@ -1,6 +1,6 @@
 package io.yike.local.stack;
 
-import io.yike.local.settings.Amount;
+import io.yike.facts.Amount;
 import io.yike.local.settings.ServiceCatalog;
 import io.yike.local.settings.Setting;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ final class ConfigurationReference {
     private static String amountNote(String key) {
         return Arrays.stream(Amount.values())
                 .filter(amount -> amount.property().equals(key))
-                .map(amount -> " With `yike serve`, set " + code(amount.key()) + ".")
+                .map(amount -> " It has the default of " + code(amount.key()) + ", which sets it for `yike serve`.")
                 .collect(Collectors.joining());
     }
 

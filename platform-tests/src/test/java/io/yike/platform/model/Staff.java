@@ -144,7 +144,8 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
                 district.oneIn(4) ? null : district.now().plus(district.anyOf(List.of(5, 15, 60, 180)), MINUTES);
         district.note("pause", shop, state, "until", until == null ? "further notice" : District.shown(until));
         Map<String, ?> change = until == null ? Map.of("state", state) : Map.of("state", state, "until", until);
-        stores.put(shop.party(), shop.path() + "/availability", change).ok();
+        stores.put(shop.party(), shop.path() + "/availability?cancelsAtMost=1000", change)
+                .ok();
         shop.pause = new Shop.Pause(state, district.now(), until);
     }
 

@@ -294,8 +294,12 @@ class PickupsController implements PickupsApi {
 
     @Override
     public ResponseEntity<RecyclingPickupJson> amendPickup(UUID pickupId, PickupAmendmentJson request) {
-        UUID accessibleId = access.readable(pickupId).id();
+        var before = access.readable(pickupId);
+        UUID accessibleId = before.id();
         StandingJson standing = request.getStanding();
+        if (standing != null && standing.getNote() == null) {
+            standing.setNote(before.itemLocation().note());
+        }
         List<WishedItemJson> items = request.getItems();
         GeoPointJson place = request.getPlace();
         String note = request.getNote();

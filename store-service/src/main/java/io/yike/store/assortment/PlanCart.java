@@ -189,7 +189,23 @@ class PlanCart {
                 supplies.add(new Supply(line, rank, shelf, sku, item, availability, seen));
             }
         }
-        return supplies;
+        return seen == null ? ofListedGoods(supplies) : supplies;
+    }
+
+    /// A line that names no store means the item of the best store that has its code.
+    private static List<Supply> ofListedGoods(List<Supply> supplies) {
+        Supply best = supplies.stream()
+                .min(Comparator.comparing(Supply::availability))
+                .orElse(null);
+        if (best == null) {
+            return supplies;
+        }
+        String code = best.line().sku();
+        Goods listed =
+                best.shelf().indexedStore().goodsOf(best.sku(), best.item()).orderedAs(code);
+        return supplies.stream()
+                .filter(supply -> listed.areSoldUnder(code, supply.shelf().indexedStore()))
+                .toList();
     }
 
     private UnavailableReason reasonForNoSupply(Line line, List<StoreShelf> shelves) {

@@ -55,8 +55,8 @@ class LoadUpdateRules {
     }
 
     /// Decides what the batch's stock figures are. One that the caller has only read and sent back is dropped. One
-    /// without
-    /// a source is the till's if the store or the item has one, because as a count it would undo Yike's deductions.
+    /// without a source is the till's if the store or the item has one, because as a count it would undo Yike's
+    /// deductions. An uncounted item has none, so only a table's figure for it is taken as the till's.
     List<ItemSetting> withKnownSources(UUID storeId, List<ItemSetting> batch, Map<String, Item> items) {
         var hasTill = SingletonSupplier.of(() -> tills.ringsUpOrders(storeId).isPresent());
         return batch.stream()
@@ -76,6 +76,9 @@ class LoadUpdateRules {
                             && setting.countedAt().equals(item.countedAt())) {
                         // The caller has changed the stock that it read, which included the sales since that time.
                         return setting.asCountMadeNow();
+                    }
+                    if (item != null && item.isUncounted() && !setting.inOwnUnit()) {
+                        return setting.withSource(StockSource.SHELF);
                     }
                     boolean isOfTill = (item != null && item.provenance().tillFigure() != null) || hasTill.obtain();
                     return setting.withSource(isOfTill ? StockSource.TILL : StockSource.SHELF);

@@ -143,7 +143,7 @@ public class ChangeAvailability {
     }
 
     private Store saveAvailability(Store store, Availability availability) {
-        Store changed = new Store(store.id(), store.profile(), availability, store.version(), store.registeredAt());
+        Store changed = store.with(availability);
         stores.save(changed);
         return changed;
     }

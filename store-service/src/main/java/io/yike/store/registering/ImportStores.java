@@ -162,7 +162,7 @@ public class ImportStores {
                     && !claims.waitingAmong(List.of(store.id())).isEmpty()) {
                 throw new UnusableRow("reference", "awaits_review", "Review the store's proposal first");
             }
-            if (heldOrders.countExcludedBy(after.hours(), store) > 0) {
+            if (heldOrders.countExcluded(store, store.with(after)) > 0) {
                 throw new UnusableRow(
                         "hours",
                         "orders_affected",

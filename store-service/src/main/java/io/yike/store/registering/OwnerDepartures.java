@@ -32,10 +32,22 @@ class OwnerDepartures {
                     .param("at", Row.utc(at))
                     .param("store", storeId)
                     .update();
+            forgetTill(storeId);
         }
         UUID id = ids.next();
         outbox.append(new OutgoingEvent(
                 StoreOwnerLeft.TYPE, id.toString(), 1, new StoreOwnerLeft(id, storeId, at, isRetired)));
+    }
+
+    /// Keeps the new owner's first stock figure from being measured against the last one of the former owner's till.
+    private void forgetTill(UUID storeId) {
+        jdbc.sql("DELETE FROM store_till WHERE store_id = ?").param(storeId).update();
+        jdbc.sql("DELETE FROM till_contact WHERE store_id = ?").param(storeId).update();
+        jdbc.sql("""
+                        UPDATE item SET till_figure = NULL, till_figure_at = NULL, till_deficit = NULL, till_pending = NULL
+                         WHERE store_id = :store AND sku IN (
+                               SELECT sku FROM item WHERE store_id = :store AND till_figure_at IS NOT NULL
+                                ORDER BY sku FOR NO KEY UPDATE)""").param("store", storeId).update();
     }
 
     /// Finds when the store last changed hands.

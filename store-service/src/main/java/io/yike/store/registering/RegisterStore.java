@@ -105,8 +105,11 @@ public class RegisterStore {
         Instant now = clock.instant();
         return switch (editor) {
             case Editor.Operator(String subject) -> {
-                if (!claim.isSameAs(confirmed) || !stores.isConfirmed(storeId)) {
+                if (!claim.isSameAs(confirmed)) {
                     claims.remove(storeId);
+                } else if (!stores.isConfirmed(storeId)) {
+                    // An edit of other fields is no review.
+                    yield new StoreEdit.Edited(save(store, profile.with(confirmed)));
                 }
                 yield confirmed(store, profile, subject);
             }

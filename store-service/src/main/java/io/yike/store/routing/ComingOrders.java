@@ -73,8 +73,12 @@ public class ComingOrders implements HeldOrders {
     }
 
     @Override
-    public int countExcludedBy(OpeningHours hours, Store store) {
-        return listExcludedBy(hours, store).size();
+    public int countExcluded(Store before, Store after) {
+        Instant now = clock.instant();
+        return (int) list(before.id(), null, Integer.MAX_VALUE).stream()
+                .filter(order -> after.isActive() || order.roundId() == null)
+                .filter(order -> order.canBeServedBy(before, now) && !order.canBeServedBy(after, now))
+                .count();
     }
 
     /// Returns the stores that hold an order for later.

@@ -31,7 +31,8 @@ record OrderLineRow(
         @Nullable Boolean seenAsAgeRestricted,
         @Nullable Unlisted unlisted,
         @Nullable GoodsRow pricedWith,
-        @Nullable ConditionsRow conditions) {
+        @Nullable ConditionsRow conditions,
+        @Nullable String counterName) {
 
     /// The [SaleConditions] other than the age limit.
     record ConditionsRow(
@@ -88,7 +89,8 @@ record OrderLineRow(
                 conditions.needAgeCheck() ? Boolean.TRUE : null,
                 line.unlisted(),
                 seen != null && !seen.isChosen() ? GoodsRow.of(seen.goods()) : null,
-                conditions.equals(SaleConditions.NONE) ? null : ConditionsRow.of(conditions));
+                conditions.equals(SaleConditions.NONE) ? null : ConditionsRow.of(conditions),
+                line.counterName());
     }
 
     RoutedOrder.Line toLine() {
@@ -102,7 +104,8 @@ record OrderLineRow(
                 grams,
                 Boolean.TRUE.equals(limitByDefault),
                 seen(),
-                unlisted);
+                unlisted,
+                counterName);
     }
 
     private @Nullable SeenItem seen() {

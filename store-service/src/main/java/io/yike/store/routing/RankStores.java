@@ -2,6 +2,7 @@ package io.yike.store.routing;
 
 import io.yike.store.StoreSettings;
 import io.yike.store.indexing.StoreIndex;
+import io.yike.store.ranking.BareCodes;
 import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.PassedOverReason;
 import io.yike.store.ranking.Ranking;
@@ -137,7 +138,10 @@ class RankStores {
     /// Ranks the stores, without those whose time slot is full. The order is already sold, so a full slot excludes
     /// neither its quoted store nor the only stores that can serve it.
     private List<Candidate> rankWithRoom(
-            RoutedOrder order, Terms terms, Map<UUID, PassedOverReason> reasons, Instant now) {
+            RoutedOrder order, Terms terms, Map<UUID, PassedOverReason> known, Instant now) {
+        Map<UUID, PassedOverReason> reasons = new HashMap<>(known);
+        BareCodes.storesWithOtherGoods(request(order, terms, Map.of(), now), ranking, index.map())
+                .forEach(storeId -> reasons.putIfAbsent(storeId, PassedOverReason.ITEM_NOT_CARRIED));
         Set<UUID> full = slots.fullStores(order.window(), false, order.id());
         full.removeIf(storeId -> storeId.equals(order.quotedStoreId()));
         if (!full.isEmpty()) {

@@ -159,6 +159,7 @@ public class StartRouting {
         }
         LicenceCheck licences = new LicenceCheck(restricted.rulesOf(store.id()), order, store, now);
         if (!licences.allowsAll(carriedItems, picks.stock())
+                || picks.namesOfUnknownItems(carriedItems).stream().anyMatch(RestrictedNames::looksRestricted)
                 || order.unlistedGoods().stream()
                         .anyMatch(goods -> !goods.needsNoLicence() && RestrictedNames.looksRestricted(goods.name()))) {
             endRouting.refuse(routing, UnmetReason.LICENCE_MISSING, now);

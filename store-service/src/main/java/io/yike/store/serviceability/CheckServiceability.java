@@ -3,8 +3,8 @@ package io.yike.store.serviceability;
 import io.yike.store.StoreSettings;
 import io.yike.store.demand.PublishUnmetDemand;
 import io.yike.store.indexing.StoreIndex;
+import io.yike.store.ranking.BareCodes;
 import io.yike.store.ranking.Candidate;
-import io.yike.store.ranking.Goods;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.PassedOverReason;
@@ -14,14 +14,12 @@ import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.RankingRequest.Terms;
 import io.yike.store.ranking.RankingRequest.Window;
 import io.yike.store.ranking.ShelfItem;
-import io.yike.store.ranking.StoreMap;
 import io.yike.store.ranking.StoreScope;
 import io.yike.store.ranking.UnmetReason;
 import io.yike.store.slots.BookedSlots;
 import io.yike.travel.Coordinate;
 import java.time.Clock;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,8 +84,8 @@ public class CheckServiceability {
             boolean isTest) {
         Map<UUID, PassedOverReason> skipped = fullStores(window, false);
         declined.forEach(storeId -> skipped.put(storeId, PassedOverReason.DECLINED));
-        var emptyBasket = rankingRequest(fulfilment, new TreeMap<>(), destination, window, Map.of(), terms);
-        storesWithOtherGoods(needs, emptyBasket)
+        var request = rankingRequest(fulfilment, needs, destination, window, Map.of(), terms);
+        BareCodes.storesWithOtherGoods(request, ranking, index.map())
                 .forEach(storeId -> skipped.putIfAbsent(storeId, PassedOverReason.ITEM_NOT_CARRIED));
         List<Candidate> candidates =
                 index.rank(rankingRequest(fulfilment, needs, destination, window, skipped, terms), 1);
@@ -95,37 +93,6 @@ public class CheckServiceability {
                 .orElseGet(() -> isTest || terms.scope() instanceof StoreScope.OfChain
                         ? new Serviceability.NotServiceable(candidates, UnmetReason.of(candidates))
                         : refused(candidates, needs, destination));
-    }
-
-    /// A line with only a code means what the assortment lists under it: the item of the first store that has it in
-    /// stock. Returns the stores that use such a code for other goods.
-    private Set<UUID> storesWithOtherGoods(Map<String, Need> needs, RankingRequest emptyBasket) {
-        List<String> codes = needs.entrySet().stream()
-                .filter(need -> need.getValue().seen() == null)
-                .map(Map.Entry::getKey)
-                .toList();
-        if (codes.isEmpty()) {
-            return Set.of();
-        }
-        List<IndexedStore> stores = ranking.availableStores(emptyBasket, index.map()).stream()
-                .map(StoreMap.Nearby::indexedStore)
-                .toList();
-        Set<UUID> others = new HashSet<>();
-        for (String code : codes) {
-            Goods listed = null;
-            for (IndexedStore store : stores) {
-                ShelfItem item = store.find(code);
-                if (item == null) {
-                    continue;
-                }
-                if (listed == null && item.spare(store.store().profile().safetyStock()) > 0 && !item.kept()) {
-                    listed = store.goodsOf(store.skuOf(code), item).orderedAs(code);
-                } else if (listed != null && !listed.areSoldUnder(code, store)) {
-                    others.add(store.store().id());
-                }
-            }
-        }
-        return others;
     }
 
     /// Checks one store by all rules of routing. A refusal is not unmet demand, because another store may serve the

@@ -63,13 +63,13 @@ public final class Wire {
         return new ProblemException(Problem.unprocessable(code, title, new FieldProblem(field, code, title)));
     }
 
-    /// Refuses new opening hours that exclude more orders than the caller has allowed.
+    /// Refuses a change that excludes more orders for later than the caller has allowed.
     public static void requireConsent(int excludedOrders, @Nullable Integer cancelsAtMost) {
         if (excludedOrders > (cancelsAtMost == null ? 0 : cancelsAtMost)) {
             String advice = "Set cancelsAtMost to " + excludedOrders + " to move or end these orders";
             throw new ProblemException(Problem.conflict(
                     "orders_affected",
-                    "The new hours exclude orders for later",
+                    "The change excludes orders for later",
                     new FieldProblem("cancelsAtMost", "orders_affected", advice)));
         }
     }

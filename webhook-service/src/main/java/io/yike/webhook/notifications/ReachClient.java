@@ -15,7 +15,6 @@ interface ReachClient {
 
     /// The members of a party.
     ///
-    /// @param letterhead null from an identity-service of an earlier release
     /// @param languagesVersion null if no language file was ever uploaded
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Reach(

@@ -13,6 +13,7 @@ import io.yike.identity.organisation.Authorities;
 import io.yike.identity.user.Users;
 import io.yike.identity.user.domain.User;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.http.OmittedFields;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
@@ -47,8 +48,9 @@ class LegalDocumentsController implements LegalDocumentsApi {
     @Override
     public ResponseEntity<LegalDocumentsJson> publishLegalDocuments(String ifMatch, LegalDocumentsEditJson edit) {
         authorities.requireOperator();
-        List<Text> texts = read(edit);
         Optional<Published> current = documents.current();
+        current.ifPresent(published -> keepOmitted(edit.getTexts(), published.texts()));
+        List<Text> texts = read(edit);
         if (current.isPresent() && current.get().texts().equals(texts)) {
             return respond(withTopics(current.get(), edit));
         }
@@ -60,6 +62,27 @@ class LegalDocumentsController implements LegalDocumentsApi {
                 .filter(published -> published.texts().equals(texts))
                 .orElseThrow(Versions::stale);
         return respond(withTopics(added, edit));
+    }
+
+    /// Copies the optional documents that a text omits from the current text in its language.
+    private static void keepOmitted(List<LegalTextJson> sent, List<Text> current) {
+        for (int i = 0; i < sent.size(); i++) {
+            LegalTextJson text = sent.get(i);
+            String path = "texts/" + i + "/";
+            current.stream()
+                    .filter(before -> before.language().equals(text.getLanguage()))
+                    .forEach(before -> {
+                        if (OmittedFields.omits(path + "imprint")) {
+                            text.setImprint(before.imprint());
+                        }
+                        if (OmittedFields.omits(path + "withdrawal")) {
+                            text.setWithdrawal(before.withdrawal());
+                        }
+                        if (OmittedFields.omits(path + "accessibility")) {
+                            text.setAccessibility(before.accessibility());
+                        }
+                    });
+        }
     }
 
     private Published withTopics(Published published, LegalDocumentsEditJson edit) {

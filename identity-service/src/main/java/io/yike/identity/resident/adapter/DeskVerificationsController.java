@@ -47,7 +47,7 @@ class DeskVerificationsController implements DeskVerificationsApi {
         }
         String typed = form.getPhone();
         try {
-            verifications.put(residentId, typed == null ? null : ownPhone(typed, residentId), operator);
+            verifications.put(residentId, typed.isEmpty() ? null : ownPhone(typed, residentId), operator);
         } catch (DuplicateKeyException _) {
             throw taken();
         }

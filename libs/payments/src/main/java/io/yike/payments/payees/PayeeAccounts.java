@@ -152,7 +152,13 @@ public final class PayeeAccounts {
     public void enter(UUID payeeId, String provider, Entry entry, String operator) {
         requireValid(provider, entry.merchantId());
         Map<String, Boolean> ways = Objects.requireNonNullElse(entry.ways(), Map.of());
-        Set<Way> excluded = excludedBy(ways, provider);
+        Set<Way> before = merchants.list(payeeId).stream()
+                .filter(merchant ->
+                        merchant.provider().equals(provider) && merchant.id().equals(entry.merchantId()))
+                .map(Merchant::excludedWays)
+                .findAny()
+                .orElse(Merchant.EXCLUDED_BY_DEFAULT);
+        Set<Way> excluded = excludedBy(ways, provider, before);
         Boolean deducts = entry.deducts();
         if (Boolean.TRUE.equals(deducts)) {
             prepareDeductions(provider, entry.merchantId());
@@ -244,8 +250,9 @@ public final class PayeeAccounts {
         return ways;
     }
 
-    private static Set<Way> excludedBy(Map<String, Boolean> choices, String provider) {
-        Set<Way> excluded = EnumSet.copyOf(Merchant.EXCLUDED_BY_DEFAULT);
+    private static Set<Way> excludedBy(Map<String, Boolean> choices, String provider, Set<Way> before) {
+        Set<Way> excluded = EnumSet.noneOf(Way.class);
+        excluded.addAll(before);
         choices.forEach((name, isTaken) -> {
             Way way = Stream.of(Way.values())
                     .filter(each -> each.provider().equals(provider)

@@ -186,115 +186,21 @@ public final class Contract {
             return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, writable(body));
         }
 
-        /// For a `PUT` that saves a resource, finds the operation that returns that resource: the `GET` of the same
-        /// path, or else, for an item of a list, this operation. Empty if the request needs a field that the
-        /// resource does not have, such as a password.
-        Optional<Operation> findReading() {
-            if (!method.equals("PUT") || !takesJson()) {
-                return Optional.empty();
-            }
-            JsonNode request = requestSchema();
-            return operations.stream()
-                    .filter(other -> other.path.equals(path) && other.method.equals("GET"))
-                    .findFirst()
-                    .or(() -> Optional.of(this).filter(_ -> path.endsWith("}")))
-                    .filter(reading -> !reading.responseFields().isEmpty())
-                    .filter(reading -> findRequestField(reading).isPresent()
-                            || request.path("required")
-                                    .valueStream()
-                                    .allMatch(name -> reading.responseFields().has(name.asString())));
-        }
-
-        /// Returns the fields of the resource that a `PUT` ignores.
-        Set<String> readOnlyFields() {
-            Set<String> names = new TreeSet<>();
-            findReading().ifPresent(reading -> {
-                names.addAll(reading.responseFields().propertyNames());
-                names.removeAll(requestSchema().path("properties").propertyNames());
-                findRequestField(reading).ifPresent(names::remove);
-            });
-            return names;
-        }
-
-        /// Finds the field in which a resource has this whole request, such as a tariff's `terms`.
-        Optional<String> findRequestField(Operation reading) {
-            return reading.responseFields().properties().stream()
-                    .filter(field -> resolved(field.getValue()).equals(requestSchema()))
-                    .map(Map.Entry::getKey)
-                    .findFirst();
+        /// Returns this operation as an edit, if it is a `PUT` that takes JSON.
+        Optional<Edit> asEdit() {
+            return method.equals("PUT") && takesJson() ? Optional.of(new Edit(Contract.this, this)) : Optional.empty();
         }
 
         private String writable(String body) {
-            if (!method.equals("PUT") || !(MAPPER.readTree(body) instanceof ObjectNode sent)) {
-                return body;
-            }
-            dropRemovals(sent);
-            sent.remove(readOnlyFields());
-            return findReading()
-                    .flatMap(this::findRequestField)
-                    .map(sent::get)
-                    .orElse(sent)
-                    .toString();
+            return asEdit().map(edit -> edit.writable(MAPPER.readTree(body)).toString())
+                    .orElse(body);
         }
 
-        private static void dropRemovals(JsonNode sent) {
-            if (sent instanceof ObjectNode object) {
-                object.removeIf(JsonNode::isNull);
-            }
-            sent.forEach(Operation::dropRemovals);
-        }
-
-        /// Returns a request with only the fields that the contract requires, also inside objects.
-        JsonNode shortest(JsonNode resource) {
-            return required(MAPPER.readTree(writable(resource.toString())), requestSchema());
-        }
-
-        private JsonNode required(JsonNode value, JsonNode schema) {
-            // An object without required fields, such as a store's `reach`, needs one of its alternatives.
-            boolean isChoice = !schema.has("required") && !schema.equals(requestSchema());
-            if (!(value instanceof ObjectNode object) || isChoice) {
-                return value;
-            }
-            object.retain(schema.path("required")
-                    .valueStream()
-                    .map(JsonNode::asString)
-                    .toList());
-            object.properties()
-                    .forEach(field -> required(
-                            field.getValue(), resolved(schema.path("properties").path(field.getKey()))));
-            return object;
-        }
-
-        /// Returns a value for each optional field of the request that the example has, or that is a number or any
-        /// text.
-        ObjectNode optionalValues() {
-            ObjectNode values = MAPPER.createObjectNode();
-            requestSchema().path("properties").properties().forEach(field -> {
-                JsonNode schema = resolved(field.getValue());
-                switch (schema.path("type").asString("")) {
-                    case "string" -> values.put(field.getKey(), "Kept");
-                    case "integer" ->
-                        values.put(
-                                field.getKey(),
-                                Math.max(7, schema.path("minimum").asInt(0)));
-                    default -> {}
-                }
-            });
-            exampleBody()
-                    .ifPresent(example ->
-                            example.properties().forEach(field -> values.set(field.getKey(), field.getValue())));
-            return values.remove(requestSchema()
-                    .path("required")
-                    .valueStream()
-                    .map(JsonNode::asString)
-                    .toList());
-        }
-
-        private JsonNode requestSchema() {
+        JsonNode requestSchema() {
             return resolved(requestContent().path("application/json").path("schema"));
         }
 
-        private JsonNode responseFields() {
+        JsonNode responseFields() {
             JsonNode content = resolved(node.path("responses").path("200")).path("content");
             return resolved(content.path("application/json").path("schema")).path("properties");
         }
@@ -520,7 +426,7 @@ public final class Contract {
         return schema.path("format").asString("").equals("uuid");
     }
 
-    private JsonNode resolved(JsonNode node) {
+    JsonNode resolved(JsonNode node) {
         String reference = node.path("$ref").asString("");
         if (reference.isEmpty()) {
             return node;

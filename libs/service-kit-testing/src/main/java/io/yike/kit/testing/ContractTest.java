@@ -253,14 +253,14 @@ public abstract class ContractTest {
     @TestFactory
     List<DynamicTest> ignoresReadOnlyFieldsAndNamesAMisspeltOne() {
         ApiClient client = api.as(Tokens.withoutRoles());
-        return each(operation -> operation.findReading().isPresent(), operation -> {
+        return each(operation -> operation.asEdit().flatMap(Edit::findReading).isPresent(), operation -> {
+            Edit edit = operation.asEdit().orElseThrow();
             JsonNode request = operation.exampleBody().orElseThrow();
             ObjectNode resource = JsonNodeFactory.instance.objectNode();
-            operation
-                    .findRequestField(operation.findReading().orElseThrow())
+            edit.findRequestField(edit.findReading().orElseThrow())
                     .ifPresentOrElse(
                             field -> resource.set(field, request), () -> resource.setAll((ObjectNode) request));
-            operation.readOnlyFields().forEach(field -> resource.put(field, "any value"));
+            edit.readOnlyFields().forEach(field -> resource.put(field, "any value"));
 
             ApiResponse unchanged = call(client, operation, json(resource.toString()));
             ApiResponse misspelt =

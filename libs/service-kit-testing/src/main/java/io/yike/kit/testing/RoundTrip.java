@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Saves a stored resource unchanged, as a client does that edits one field: once whole, and once with only the
-/// required fields.
+/// required fields. Also adds optional fields, and removes them again.
 final class RoundTrip {
 
     /// The fields that any save may change. Saving an outlet also counts as a sign that it is open.
@@ -33,26 +33,33 @@ final class RoundTrip {
     /// @param saved the response to a successful call of the operation at `path`
     static List<String> faults(ApiClient client, Contract.Operation operation, String path, ApiResponse saved) {
         return operation
-                .findReading()
-                .map(reading -> new RoundTrip(client, path, reading.method().equals("GET"), saved).faults(operation))
+                .asEdit()
+                .flatMap(edit -> edit.findReading()
+                        .map(reading ->
+                                new RoundTrip(client, path, reading.method().equals("GET"), saved).faults(edit)))
                 .orElse(List.of());
     }
 
-    private List<String> faults(Contract.Operation operation) {
+    private List<String> faults(Edit edit) {
         List<String> faults = new ArrayList<>(faultsOfSaving(current.json()));
         // A field can only be seen to stay if it has a value. The service may refuse some of these values.
         ObjectNode original = (ObjectNode) current.json();
-        operation.optionalValues().properties().forEach(field -> {
+        List<String> added = new ArrayList<>();
+        edit.optionalValues().properties().forEach(field -> {
             if (!original.has(field.getKey())
                     && save(((ObjectNode) current.json()).set(field.getKey(), field.getValue()))
                                     .status()
                             < 300) {
-                original.putNull(field.getKey());
+                added.add(field.getKey());
             }
         });
-        faults.addAll(faultsOfSaving(operation.shortest(current.json())));
-        // Other tests may use the same resource.
-        save(original);
+        faults.addAll(faultsOfSaving(edit.shortest(current.json())));
+        added.forEach(field -> original.set(field, edit.removalOf(field)));
+        ApiResponse removal = save(original);
+        added.stream()
+                .filter(current.json()::has)
+                .forEach(field ->
+                        faults.add("sending %s did not remove %s: %s".formatted(original, field, removal.body())));
         return faults;
     }
 

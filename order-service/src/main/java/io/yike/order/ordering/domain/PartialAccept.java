@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// without a substitute for the rest) or dropped, but at least one piece of the order must remain.
 ///
 /// A platform's buyer pays the platform's prices. Other buyers pay the store's prices, but never more than the ordered
-/// total. A substitute costs at most the price of the item that it replaces, and at most the store's price. A weighed
+/// total. A substitute costs the store's price, but at most as much as the pieces that it replaces. A weighed
 /// line costs its packed weight, at most the ordered one.
 final class PartialAccept {
 
@@ -61,7 +61,7 @@ final class PartialAccept {
             }
             List<FilledLine> filledPieces = answers.stream()
                     .sorted(Comparator.comparing(answer -> answer.outcome() == FilledLine.LineOutcome.SUBSTITUTED))
-                    .map(answer -> filled(line, answer, prices))
+                    .map(answer -> filled(line, answer, buyerPrice(line.item(), answer, answers, prices)))
                     .toList();
             BasketLine item = line.item();
             if (cappedCost(item, filledPieces).isGreaterThan(item.unitPrice().times(item.quantity()))) {
@@ -75,9 +75,7 @@ final class PartialAccept {
         if (filled.stream().allMatch(line -> line.quantity() == 0)) {
             return new Verdict.Forbidden("no items remain");
         }
-        if (exceedsOwnLimits(ordered, filled)
-                || exceedsDefaultLimits(ordered, filled, quoted)
-                || hasSubstituteAboveCap(ordered, filled, quoted)) {
+        if (exceedsOwnLimits(ordered, filled) || exceedsDefaultLimits(ordered, filled, quoted)) {
             return new Verdict.TooExpensive();
         }
         Money maximum = ordered.stream()
@@ -165,18 +163,6 @@ final class PartialAccept {
         return excess > 0;
     }
 
-    /// The buyer pays at most the ordered unit price for a substitute, and the platform would pay all the rest.
-    private static boolean hasSubstituteAboveCap(List<Line> ordered, List<FilledLine> filled, QuotedTerms quoted) {
-        var cap = quoted.storePriceLimit();
-        return cap != null
-                && filled.stream().anyMatch(piece -> {
-                    BasketLine item = ordered.get(piece.line() - 1).item();
-                    return piece.outcome() == FilledLine.LineOutcome.SUBSTITUTED
-                            && item.storePriceAtMost() == null
-                            && piece.storeUnitPrice().isGreaterThan(cap.of(item.unitPrice()));
-                });
-    }
-
     /// Whether the store supplies fewer pieces than ordered, plus a substitute for the rest.
     private static boolean isPartlySubstituted(List<StoreAnswer.Line> answers) {
         return answers.size() == 2
@@ -186,13 +172,13 @@ final class PartialAccept {
                         .equals(Set.of(FilledLine.LineOutcome.REDUCED, FilledLine.LineOutcome.SUBSTITUTED));
     }
 
-    private static FilledLine filled(Line line, StoreAnswer.Line answer, Prices prices) {
+    private static FilledLine filled(Line line, StoreAnswer.Line answer, Money buyerPrice) {
         return new FilledLine(
                 line.number(),
                 answer.outcome(),
                 answer.sku(),
                 answer.quantity(),
-                buyerPrice(line.item(), answer, prices),
+                buyerPrice,
                 answer.storeUnitPrice(),
                 answer.outcome() == FilledLine.LineOutcome.SUBSTITUTED
                         ? answer.listing().name()
@@ -217,15 +203,18 @@ final class PartialAccept {
         };
     }
 
-    private static Money buyerPrice(BasketLine item, StoreAnswer.Line answer, Prices prices) {
-        Money lower = item.unitPrice().min(answer.storeUnitPrice());
+    private static Money buyerPrice(
+            BasketLine item, StoreAnswer.Line answer, List<StoreAnswer.Line> ofLine, Prices prices) {
         if (answer.outcome() == FilledLine.LineOutcome.SUBSTITUTED) {
-            return lower;
+            int supplied = ofLine.stream().mapToInt(StoreAnswer.Line::quantity).sum() - answer.quantity();
+            Money replaced = item.unitPrice().times(item.quantity() - supplied);
+            Money share = new Money(replaced.amount() / answer.quantity(), replaced.currency());
+            return answer.storeUnitPrice().min(share.max(item.unitPrice()));
         }
         return switch (prices) {
             case PLATFORMS -> item.forWeight(item.unitPrice(), answer.weightGrams());
             case STORES -> answer.storeUnitPrice();
-            case COUNTERS -> lower;
+            case COUNTERS -> item.unitPrice().min(answer.storeUnitPrice());
         };
     }
 }

@@ -172,6 +172,21 @@ class OrderTest {
     }
 
     @Test
+    void chargesALargerSubstituteAtMostAsMuchAsThePiecesThatItReplaces() {
+        var tea = new StoreAnswer.Line(1, "tea", 2, FilledLine.LineOutcome.AS_ORDERED, yuan(6.00));
+        var fewer = new StoreAnswer.Line(2, "water", 4, FilledLine.LineOutcome.REDUCED, yuan(1.80));
+        var large = new StoreAnswer.Line(2, "large-water", 1, FilledLine.LineOutcome.SUBSTITUTED, yuan(3.50));
+        var costly = new StoreAnswer.Line(2, "large-water", 1, FilledLine.LineOutcome.SUBSTITUTED, yuan(4.50));
+
+        assertThat(after(offered().acceptOffer(OFFER, answer(tea, fewer, large)))
+                        .goods())
+                .isEqualTo(yuan(2 * 6.50 + 4 * 2.00 + 3.50));
+        assertThat(after(offered().acceptOffer(OFFER, answer(tea, fewer, costly)))
+                        .goods())
+                .isEqualTo(yuan(2 * 6.50 + 6 * 2.00));
+    }
+
+    @Test
     void takesMoreSmallerPiecesButNeverForMoreThanTheLineCost() {
         var tea = new StoreAnswer.Line(1, "tea", 2, FilledLine.LineOutcome.AS_ORDERED, yuan(6.00));
         var twelve = new StoreAnswer.Line(2, "small-water", 12, FilledLine.LineOutcome.SUBSTITUTED, yuan(1.00));

@@ -99,7 +99,7 @@ final class CrewWire {
                         .map(skill -> WireValues.constant(Skill.class, skill.getValue()))
                         .collect(Collectors.toUnmodifiableSet()),
                 weekdays,
-                Objects.requireNonNullElse(request.getWorksOnHolidays(), current == null || current.worksOnHolidays()));
+                Objects.requireNonNullElse(request.getWorksOnHolidays(), current != null && current.worksOnHolidays()));
     }
 
     /// @param allowed the materials of the crew's families

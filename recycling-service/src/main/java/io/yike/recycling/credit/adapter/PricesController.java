@@ -66,8 +66,19 @@ class PricesController implements PricesApi {
                         .body(set(
                                 request.getMaterial(),
                                 request.getPerKilogram(),
-                                request.getPerPiece(),
+                                perPiece(request),
                                 request.getValidFrom().toInstant())));
+    }
+
+    /// Returns the requested deposit, or else that of the price which the new one follows.
+    private @Nullable MoneyJson perPiece(NewMaterialPriceJson request) {
+        if (request.getPerPiece() != null) {
+            return request.getPerPiece();
+        }
+        Instant validFrom = request.getValidFrom().toInstant();
+        return prices.find(Wire.material(request.getMaterial()), validFrom)
+                .map(previous -> Wire.money(previous.perPiece()))
+                .orElse(null);
     }
 
     @Override

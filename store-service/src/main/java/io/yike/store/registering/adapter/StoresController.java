@@ -36,6 +36,7 @@ import io.yike.store.registering.RegisterStore;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.StoreDirectory;
 import io.yike.store.registering.Stores;
+import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Availability.State;
 import io.yike.store.registering.domain.Capability;
 import io.yike.store.registering.domain.Claim;
@@ -69,6 +70,9 @@ class StoresController implements StoresApi {
 
     private static final Logger log = LoggerFactory.getLogger(StoresController.class);
     private static final Duration LONGEST_ABSENCE = Duration.ofDays(30);
+
+    /// A store that cannot work must be able to stop at once, so a pause this short is never refused.
+    private static final Duration LONGEST_URGENT_PAUSE = Duration.ofHours(2);
 
     private final Stores stores;
     private final Claims claims;
@@ -187,8 +191,9 @@ class StoresController implements StoresApi {
         if (!EntityTag.matches(ifMatch, before.version())) {
             throw stale();
         }
-        Wire.requireConsent(heldOrders.countExcludedBy(profile.hours(), before), cancelsAtMost);
+        Wire.requireConsent(heldOrders.countExcluded(before, before.with(profile)), cancelsAtMost);
         if (editor instanceof Editor.Operator && ownerChanges.changesOwner(before, profile)) {
+            OwnerChanges.requireOwnDetails(before.profile(), profile);
             return response(registerStore.handOver(storeId, before.version(), profile, editor));
         }
         return response(registerStore.edit(storeId, before.version(), profile, editor));
@@ -260,7 +265,7 @@ class StoresController implements StoresApi {
     @Override
     @TakenAsSent("*")
     public ResponseEntity<AvailabilityJson> changeAvailability(
-            UUID storeId, AvailabilityChangeJson availabilityChange) {
+            UUID storeId, AvailabilityChangeJson availabilityChange, @Nullable Integer cancelsAtMost) {
         Store store = access.editable(storeId);
         State state = constant(State.class, availabilityChange.getState().getValue());
         OffsetDateTime until = availabilityChange.getUntil();
@@ -288,6 +293,10 @@ class StoresController implements StoresApi {
                     "heartbeat_not_possible",
                     "A heartbeat needs an unattended store and the state open");
         }
+        if (until != null && until.toInstant().isAfter(now.plus(LONGEST_URGENT_PAUSE))) {
+            var absence = new Availability(state, until.toInstant(), now);
+            Wire.requireConsent(heldOrders.countExcluded(store, store.with(absence)), cancelsAtMost);
+        }
         Store changed = pausedAfter == null
                 ? changeAvailability.change(storeId, state, until == null ? null : until.toInstant())
                 : changeAvailability.heartbeat(storeId, pausedAfter.toInstant());
@@ -302,11 +311,14 @@ class StoresController implements StoresApi {
     }
 
     @Override
-    public ResponseEntity<AvailabilityJson> changeStoreStanding(UUID storeId, StoreStandingChangeJson change) {
+    public ResponseEntity<AvailabilityJson> changeStoreStanding(
+            UUID storeId, StoreStandingChangeJson change, @Nullable Integer cancelsAtMost) {
         Caller caller = currentCaller.get();
         caller.require(Role.OPERATOR);
-        access.editable(storeId);
+        Store store = access.editable(storeId);
         Standing standing = constant(Standing.class, change.getStanding().getValue());
+        Availability decided = store.availability().with(standing, change.getReason(), clock.instant());
+        Wire.requireConsent(heldOrders.countExcluded(store, store.with(decided)), cancelsAtMost);
         Store changed = changeAvailability.changeStanding(storeId, standing, change.getReason());
         log.info("Operator {} set the standing of store {} to {}", caller.subject(), storeId, standing);
         return ResponseEntity.ok(StoreWire.availability(changed, clock.instant()));

@@ -81,4 +81,12 @@ public record Store(UUID id, Profile profile, Availability availability, long ve
         Availability.State declaredState = availability.stateAt(now);
         return !declaredState.withdrawsOffers() && lacksHeartbeat(now) ? Availability.State.PAUSED : declaredState;
     }
+
+    public Store with(Profile changed) {
+        return new Store(id, changed, availability, version, registeredAt);
+    }
+
+    public Store with(Availability changed) {
+        return new Store(id, profile, changed, version, registeredAt);
+    }
 }

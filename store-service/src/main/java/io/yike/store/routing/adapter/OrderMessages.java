@@ -222,8 +222,7 @@ class OrderMessages {
                 line.weightGrams(),
                 line.storePriceAtMost() == null && limit != null,
                 seen,
-                unlisted == null
-                        ? null
-                        : new Unlisted(unlisted.name(), unlisted.ageCheck(), unlisted.needsNoLicence()));
+                unlisted == null ? null : new Unlisted(unlisted.name(), unlisted.ageCheck(), unlisted.needsNoLicence()),
+                line.name());
     }
 }

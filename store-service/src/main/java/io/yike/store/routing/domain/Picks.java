@@ -75,6 +75,20 @@ public final class Picks {
                 .allMatch(pick -> pick.pieces() == 0 || !shelf.containsKey(pick.sku()) || pick.item(shelf) != null);
     }
 
+    /// Returns what a counter order calls the items that the store has not described, so that no rule covers them.
+    public List<String> namesOfUnknownItems(Map<String, Item> shelf) {
+        List<String> names = new ArrayList<>();
+        for (Pick pick : picks) {
+            String name = pick.line().counterName();
+            Item item = shelf.get(pick.sku());
+            boolean isUnknown = item == null || item.description().name().equals(pick.sku());
+            if (name != null && pick.line().unlisted() == null && isUnknown) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
     /// Describes the items that are not on the shelf, at the prices that the buyer pays.
     public Map<String, Description> describeUnknownItems(Map<String, Item> shelf) {
         Map<String, Description> descriptionsBySku = new HashMap<>();

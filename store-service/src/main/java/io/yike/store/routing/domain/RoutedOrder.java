@@ -76,6 +76,7 @@ public record RoutedOrder(
     /// @param limitByDefault whether `storePriceAtMost` is a default limit, which counts towards a separate total
     /// @param seen null until a store has priced the line, and in an order that cannot change its store
     /// @param unlisted null for an item of a store
+    /// @param counterName what a counter order calls the goods, if it names them
     public record Line(
             int line,
             String sku,
@@ -86,7 +87,8 @@ public record RoutedOrder(
             @Nullable Integer grams,
             boolean limitByDefault,
             @Nullable SeenItem seen,
-            @Nullable Unlisted unlisted) {
+            @Nullable Unlisted unlisted,
+            @Nullable String counterName) {
 
         /// Returns the goods that the line stands for; null if `sku` alone decides.
         public @Nullable Goods goods() {
@@ -113,7 +115,18 @@ public record RoutedOrder(
             Money limit = limitByDefault && storePriceAtMost != null
                     ? storePriceAtMost.min(price.max(unitPrice))
                     : storePriceAtMost;
-            return new Line(line, sku, quantity, unitPrice, changeable, limit, grams, limitByDefault, item, unlisted);
+            return new Line(
+                    line,
+                    sku,
+                    quantity,
+                    unitPrice,
+                    changeable,
+                    limit,
+                    grams,
+                    limitByDefault,
+                    item,
+                    unlisted,
+                    counterName);
         }
     }
 

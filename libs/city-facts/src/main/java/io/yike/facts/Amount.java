@@ -1,12 +1,16 @@
-package io.yike.local.settings;
+package io.yike.facts;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.Currency;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 
-/// The keys of `yike.yaml` that are amounts of money, in major units of the city's currency.
+/// The settings that are amounts of money, and whose defaults therefore depend on the city's currency.
 public enum Amount {
     DELIVERY_FEE("delivery-fee", "order", "terms.fee.base", "4", "1", "Delivery fee for the first kilometre."),
     DELIVERY_FEE_PER_KM(
@@ -53,6 +57,9 @@ public enum Amount {
             "4",
             "Bulky pickups: the fee if the resident cannot help to carry.");
 
+    private static final Properties USUAL_FEES = loadUsualFees();
+    private static final String UNKNOWN_FEE = "3";
+
     private final String name;
     private final String owner;
     private final String property;
@@ -60,7 +67,7 @@ public enum Amount {
     private final String deliveryFees;
     private final String description;
 
-    /// @param yuan the default in CNY, as in earlier releases
+    /// @param yuan the default in CNY
     /// @param deliveryFees the default in another currency, as a multiple of that currency's usual delivery fee
     Amount(String name, String owner, String property, String yuan, String deliveryFees, String description) {
         this.name = name;
@@ -71,6 +78,7 @@ public enum Amount {
         this.description = description;
     }
 
+    /// The key in `yike.yaml`, whose value is in major units.
     public String key() {
         return "tariffs." + name;
     }
@@ -93,11 +101,27 @@ public enum Amount {
     public BigDecimal startingValue(Currency currency) {
         BigDecimal value = currency.getCurrencyCode().equals("CNY")
                 ? new BigDecimal(yuan)
-                : Countries.usualDeliveryFee(currency).multiply(new BigDecimal(deliveryFees));
+                : new BigDecimal(USUAL_FEES.getProperty(currency.getCurrencyCode(), UNKNOWN_FEE))
+                        .multiply(new BigDecimal(deliveryFees));
         return value.setScale(currency.getDefaultFractionDigits(), RoundingMode.HALF_UP);
     }
 
-    static Optional<Amount> find(String key) {
+    /// Whether the starting values fit the currency. If not, the operator must review them.
+    public static boolean areKnownFor(Currency currency) {
+        return USUAL_FEES.containsKey(currency.getCurrencyCode());
+    }
+
+    public static Optional<Amount> find(String key) {
         return Arrays.stream(values()).filter(each -> each.key().equals(key)).findAny();
+    }
+
+    private static Properties loadUsualFees() {
+        try (var in = Objects.requireNonNull(Amount.class.getResourceAsStream("delivery-fees.properties"))) {
+            var fees = new Properties();
+            fees.load(in);
+            return fees;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
