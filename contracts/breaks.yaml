@@ -27,6 +27,7 @@
   contracts:
     - POST /v1/couriers/coolBox has another default
     - POST /v1/population-estimates/importsOutlets has another default
+    - PUT /v1/residents/{residentId}/desk-verification/phone is required
 
 - step: Accept new kinds and reasons
   contracts:

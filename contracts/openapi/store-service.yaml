@@ -3135,7 +3135,7 @@ components:
           items: {$ref: '#/components/schemas/HeldLicence'}
         preparationSeconds: {type: integer, format: int32, minimum: 0, maximum: 7200, default: 300, description: 'Time from acceptance until the order is ready, in seconds. Default: 300.'}
         loadCap: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 10, description: 'Maximum number of concurrent orders that are offered or accepted and not yet ready. Default: 10.'}
-        slotCapacity: {type: integer, format: int32, minimum: 0, maximum: 10000, description: 'Maximum number of orders that are sold for one half-hour slot, except those of rounds. With 0, `loadCap` limits a slot, but not for orders that name the store. Default: 0, or the current value.'}
+        slotCapacity: {type: integer, format: int32, minimum: 0, maximum: 10000, description: 'Maximum number of orders that are sold for one half-hour slot, except those of rounds. Without it, `loadCap` limits a slot, but not for orders that name the store. Omit it to keep the current value; send 0 to remove it.'}
         sendsParcels: {type: boolean, description: 'Whether the store accepts parcels to send with a carrier. The capability `parcels` means that it holds parcels for pickup. Default: false, or the current value.'}
         autoAccept: {type: boolean, default: false, description: 'Whether offers are accepted in full as soon as they are made. Default: false.'}
         ownDelivery: {$ref: '#/components/schemas/OwnDelivery', description: 'Whether the store delivers itself. An unattended store cannot. Default: `never`, or the current value.'}
@@ -3396,8 +3396,8 @@ components:
           maxItems: 20
           description: All barcodes of the item. The list replaces the current one and takes precedence over `barcode`, which changes only the first. An empty list changes nothing; an empty `barcode` removes all barcodes.
           items: {type: string, maxLength: 14, pattern: '^[0-9]{4,14}$'}
-        weightGrams: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'Packed weight of one unit in grams, used to keep loads within what a courier can carry. Omit it to keep the current value; 0 means unknown.'}
-        volumeMillilitres: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: Packed volume of one unit in millilitres. Omit it to keep the current value; 0 means unknown.}
+        weightGrams: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: 'Packed weight of one unit in grams, used to keep loads within what a courier can carry. Omit it to keep the current value; send 0 if it is unknown.'}
+        volumeMillilitres: {type: integer, format: int32, minimum: 0, maximum: 1000000, description: Packed volume of one unit in millilitres. Omit it to keep the current value; send 0 if it is unknown.}
         cold: {type: boolean, description: Whether the item must stay cold in transit. Omit it to keep the current value.}
         onSale: {type: boolean, description: 'Whether the item is on sale. Omit it to keep the current value. Default for a new item: true.'}
         kept: {type: boolean, description: 'Whether only rounds and programmes sell the item. Other orders and the catalogue treat it as not carried. Omit it to keep the current value. Default for a new item: false.'}

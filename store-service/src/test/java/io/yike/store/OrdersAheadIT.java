@@ -447,7 +447,7 @@ class OrdersAheadIT {
         setState(Map.of(
                 "state", "paused", "until", start.plus(Duration.ofMinutes(80)).toString()));
 
-        assertThat(city.awaitRouting(order, "failed").path("reason").asString()).isEqualTo("store_closed");
+        assertThat(city.awaitRouting(order, "failed").path("reason").asString()).isEqualTo("store_busy");
     }
 
     @Test

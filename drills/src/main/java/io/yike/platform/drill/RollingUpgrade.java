@@ -20,8 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/// Upgrades from the last release, with both releases of one service serving at a time.
-@Command(name = "upgrade", description = "Upgrades from the last release one service at a time, without downtime.")
+/// Upgrades from the last release, with both releases of one service serving at a time, and then returns to it.
+@Command(
+        name = "upgrade",
+        description = "Upgrades from the last release one service at a time, and rolls back, without downtime.")
 final class RollingUpgrade extends Drill {
 
     /// The upgrade of one service.
@@ -85,9 +87,18 @@ final class RollingUpgrade extends Drill {
         }
         run.awaitOrders(ORDERS_PER_STEP);
 
-        run.requireNoFailedRequest();
         requireApplied(run, "store-service", "delivery.picked_up.v1");
         requireApplied(run, "webhook-service", "delivery.offered.v1");
+
+        for (var step : STEPS.reversed()) {
+            rollBack(run, step.service());
+        }
+        // Restarts the load, so that the last release also gets bookings, drop-offs and pickups again.
+        run.stopLoad();
+        run.startLoad();
+        run.awaitOrders(ORDERS_PER_STEP);
+
+        run.requireNoFailedRequest();
     }
 
     private StackOverrides releases(Path previous, List<String> firstInstances) {
@@ -119,6 +130,13 @@ final class RollingUpgrade extends Drill {
         serveWithBoth(run, step, metrics);
         balancers.use(service, List.of(both.get(1)));
         run.stack().retire(Service.instance(service, 0));
+    }
+
+    private void rollBack(DrillRun run, String service) throws Exception {
+        run.note(service + ": starting the last release on the migrated database");
+        run.stack().resume(List.of(Service.instance(service, 0)));
+        balancers.use(service, List.of(instances(run, service).get(0)));
+        run.stack().retire(Service.instance(service, 1));
     }
 
     private static void serveWithBoth(DrillRun run, Step step, InstanceMetrics metrics) throws Exception {
