@@ -435,6 +435,20 @@ class PickupsIT extends RecyclingTestBase {
     }
 
     @Test
+    void anotherFloorKeepsTheNoteForTheCrew() {
+        UUID resident = UUID.randomUUID();
+        var request = RecyclingFixture.newPickup(
+                city.slot(Duration.ofDays(3), 1), RecyclingFixture.item("sofa", "broken", 1));
+        UUID pickup = RecyclingFixture.id(city.resident(resident).post("/v1/pickups", request), "/pickupId");
+        city.confirm(resident, pickup, "at_door");
+        amend(resident, pickup, Map.of("note", "Gate code 4711"));
+
+        ApiResponse moved = amend(resident, pickup, Map.of("standing", RecyclingFixture.itemLocation(0, true)));
+
+        assertThat(moved.text("/standing/note")).as(moved.body()).isEqualTo("Gate code 4711");
+    }
+
+    @Test
     void keepsTheContactAndPhotosUntilTheRetentionPeriodEnds(@Autowired EraseOldAddresses eraseOldAddresses) {
         UUID resident = UUID.randomUUID();
         UUID photo = UUID.randomUUID();
@@ -452,9 +466,6 @@ class PickupsIT extends RecyclingTestBase {
         assertThat(amended.text("/contact")).isEqualTo("Grandma Lin");
         assertThat(amended.text("/address")).contains("Lane 88");
         assertThat(amended.text("/photoIds/0")).isEqualTo(photo.toString());
-        assertThat(amend(resident, pickup, Map.of("standing", RecyclingFixture.itemLocation(0, true)))
-                        .text("/standing/note"))
-                .contains("knock");
         assertThat(outcome(pickup, Map.of("outcome", "collected")).status()).isEqualTo(200);
         clock.advance(Duration.ofDays(31));
         eraseOldAddresses.erase();
