@@ -264,7 +264,7 @@ class DeskPageTest extends PageTest {
         api.lists(medicines, plasters.formatted(true));
         press(page, "Save");
         assertThat(api.received("PUT " + medicines + "/m"))
-                .isEqualTo(json("{'name': 'Plasters', 'perPersonPerDay': 2, 'retired': true}"));
+                .isEqualTo(json("{'name': 'Plasters', 'perPersonPerDay': 2, 'perDay': null, 'retired': true}"));
         assertThat(page.locator("dialog")).hasCount(0);
         check(page, "retired-medicine");
 

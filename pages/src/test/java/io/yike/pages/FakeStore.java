@@ -286,7 +286,7 @@ final class FakeStore {
             return false;
         }
         hours = (Map<String, Object>) profile.get("hours");
-        licences = (List<Object>) profile.getOrDefault("licences", List.of());
+        licences = (List<Object>) profile.getOrDefault("licences", licences);
         phone = (String) profile.getOrDefault("phone", phone);
         edits++;
         return true;

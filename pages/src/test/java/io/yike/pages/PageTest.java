@@ -8,7 +8,11 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +87,14 @@ abstract class PageTest {
                     .setFullPage(isFullPage)
                     .setPath(Path.of("target", "screenshots", name + ".png")));
         }
+    }
+
+    /// Returns an object of an edit without the fields that it removes.
+    static Map<String, Object> stated(@Nullable Object sent) {
+        Map<String, Object> fields = new HashMap<>();
+        ((Map<?, ?>) Objects.requireNonNull(sent)).forEach((name, value) -> fields.put((String) name, value));
+        fields.values().removeIf(Objects::isNull);
+        return fields;
     }
 
     /// The checkout's row that names the payment method, and opens the list of them.

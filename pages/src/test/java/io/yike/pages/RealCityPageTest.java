@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
@@ -247,7 +246,7 @@ class RealCityPageTest extends PageTest {
         press(desk, "Save");
 
         assertThat(desk.getByText("Saved")).isVisible();
-        assertThat(Objects.requireNonNull(sent.getFirst().get("pricing")))
+        assertThat(stated(sent.getFirst().get("pricing")))
                 .isEqualTo(Map.of("perHour", euros(450), "deposit", euros(2000)));
     }
 }

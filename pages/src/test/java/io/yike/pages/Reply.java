@@ -1,5 +1,6 @@
 package io.yike.pages;
 
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +12,13 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param isInvalid whether it violates the contract on purpose
 record Reply(int status, @Nullable String type, String text, boolean isInvalid) {
 
+    /// A service omits a removed field, also if a fake returns the request that removed it.
+    private static final JsonMapper WITHOUT_NULLS = JsonMapper.builder()
+            .changeDefaultPropertyInclusion(inclusion -> inclusion.withContentInclusion(Include.NON_NULL))
+            .build();
+
     static Reply json(int status, Object body) {
-        return text(status, "application/json", JsonMapper.shared().writeValueAsString(body));
+        return text(status, "application/json", WITHOUT_NULLS.writeValueAsString(body));
     }
 
     static Reply text(int status, String type, String text) {

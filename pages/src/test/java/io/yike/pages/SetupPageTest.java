@@ -122,7 +122,7 @@ class SetupPageTest extends PageTest {
         assertThat(page.getByText("Saved by Ana").first()).isVisible();
         Map<String, Object> fee = new HashMap<>(fee());
         fee.put("base", 310);
-        fee.remove("freeAbove");
+        fee.put("freeAbove", null);
         assertThat(saved)
                 .containsExactly(Map.of(
                         "currency", "EUR", "fee", fee, "cancellation", CANCELLATION, "commissionBasisPoints", 0));
@@ -205,7 +205,7 @@ class SetupPageTest extends PageTest {
         press(page, "Remove delivery hours");
 
         assertThat(page.getByText("No delivery hours are set.")).isVisible();
-        assertThat(saved.getLast()).isEmpty();
+        assertThat(saved.getLast()).hasSize(1).containsEntry("hours", null);
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,8 +73,8 @@ class SitePageTest extends PageTest {
     @Test
     void savesTheBrandingWithALogoInTwoSizes() {
         platform.stubs.put("PUT /v1/branding", edit -> {
-            saved.putAll(edit);
-            Map<String, Object> branding = new HashMap<>(edit);
+            saved.putAll(stated(edit));
+            Map<String, Object> branding = stated(edit);
             branding.put("version", 1);
             get("/v1/branding", branding);
             platform.city.brand = branding;
@@ -121,7 +120,7 @@ class SitePageTest extends PageTest {
                                 "providers",
                                 List.of(Map.of("setting", "yike.identity.smtp.host", "value", "mail.example")))));
         platform.stubs.put("PUT /v1/legal-documents", edit -> {
-            saved.putAll(edit);
+            saved.putAll(stated(edit));
             platform.city.brand = Map.of("legalVersion", 1);
             return Map.of("version", 1);
         });
@@ -176,7 +175,7 @@ class SitePageTest extends PageTest {
         var texts = List.of(Map.of("language", "en", "terms", "T", "privacy", "P"));
         get("/v1/legal-documents", Map.of("version", 1, "texts", texts, "privacyTopics", List.of("payments stripe")));
         platform.stubs.put("PUT /v1/legal-documents", edit -> {
-            saved.putAll(edit);
+            saved.putAll(stated(edit));
             saved.put("version", 1);
             get("/v1/legal-documents", saved);
             return saved;
@@ -257,7 +256,7 @@ class SitePageTest extends PageTest {
     void storesTheWelcomeTextUnderALanguageThatHasNoFileYet() {
         platform.city.set(FakeCity.BERLIN);
         platform.stubs.put("PUT /v1/branding", edit -> {
-            saved.putAll(edit);
+            saved.putAll(stated(edit));
             platform.city.brand = Map.of("version", 0);
             return Map.of("version", 0);
         });

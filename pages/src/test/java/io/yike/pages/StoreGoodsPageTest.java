@@ -286,7 +286,8 @@ class StoreGoodsPageTest extends PageTest {
         page.getByLabel("饮料 (%)").fill("8,875");
         page.getByLabel("饮料 (%)").press("Enter");
 
-        assertThat(next()).isEqualTo(Map.of("categories", List.of(Map.of("category", "饮料", "taxRate", "8.875"))));
+        assertThat(stated(next()))
+                .isEqualTo(Map.of("categories", List.of(Map.of("category", "饮料", "taxRate", "8.875"))));
     }
 
     @Test

@@ -51,7 +51,7 @@ class StoreTermsPageTest extends PageTest {
                 "confirmed",
                 true));
         platform.stubs.put("GET " + STORE, _ -> store);
-        accept("PUT " + STORE, store::putAll);
+        accept("PUT " + STORE, edit -> edit.forEach((name, value) -> store.compute(name, (_, _) -> value)));
         for (String list :
                 List.of("stores", "organisations", "memberships", "invitations", "couriers", "recycling-points")) {
             platform.stubs.put("GET /v1/" + list, _ -> Map.of("items", List.of()));
@@ -227,7 +227,6 @@ class StoreTermsPageTest extends PageTest {
         store.putAll(Map.of(
                 "chainId", "unlisted", "preparationSeconds", 90, "licences", List.of(MEDICINE), "safetyStock", 2));
         Map<String, Object> expected = new HashMap<>(store);
-        expected.keySet().removeAll(List.of("id", "confirmed", "availability", "version", "registeredAt"));
         expected.put("name", "Renamed");
         Page page = operator(RECORD);
 
@@ -236,7 +235,27 @@ class StoreTermsPageTest extends PageTest {
         page.getByLabel("Name").fill("Renamed");
         press(page, "Save");
 
-        assertThat(nextRequest()).isEqualTo(expected);
+        nextRequest();
+        assertThat(store).isEqualTo(expected);
+    }
+
+    @Test
+    void anOperatorsCorrectionNeverRecordsANewOwner() throws InterruptedException {
+        store.putAll(Map.of("legalName", "Primeira Lda", "registrationNumber", "111", "licences", List.of(MEDICINE)));
+        Page page = operator(RECORD);
+
+        page.locator("[aria-labelledby=seller] button").click();
+        page.locator("dialog [name=legalName]").fill("Segunda Lda");
+        page.locator("dialog [name=registrationNumber]").fill("222");
+        page.locator("dialog button.go").click();
+        assertThat(page.locator("dialog")).containsText("For another company, choose New owner");
+        screenshot(page, "seller-another-company");
+        page.locator("dialog [name=registrationNumber]").fill("111");
+        page.locator("dialog button.go").click();
+
+        assertThat(nextRequest())
+                .containsEntry("legalName", "Segunda Lda")
+                .containsEntry("licences", List.of(MEDICINE));
     }
 
     @Test
@@ -277,7 +296,7 @@ class StoreTermsPageTest extends PageTest {
         page.getByLabel("Restriction of Facas").selectOption("age");
         press(page, "Save");
 
-        assertThat(nextRequest()).containsEntry("items", List.of(Map.of("name", "Facas", "ageRestricted", true)));
+        assertThat(statedItems(nextRequest(), "items")).containsExactly(Map.of("name", "Facas", "ageRestricted", true));
     }
 
     @Test
@@ -433,10 +452,15 @@ class StoreTermsPageTest extends PageTest {
         page.getByLabel("Add a picture").setInputFiles(picture);
         assertThat(page.locator("dialog img")).isVisible();
         page.locator("dialog button.go").click();
-        assertThat(nextRequest())
-                .containsEntry("licences", List.of(Map.of("licence", "food", "number", "JY1", "photoId", "p1")));
+        assertThat(statedItems(nextRequest(), "licences"))
+                .containsExactly(Map.of("licence", "food", "number", "JY1", "photoId", "p1"));
         assertThat(page.locator(".card .photos a img")).hasCount(2);
         screenshot(page, "duties-store", true);
+    }
+
+    private static List<Map<String, Object>> statedItems(Map<String, Object> request, String list) {
+        return ((List<?>) Objects.requireNonNull(request.get(list)))
+                .stream().map(PageTest::stated).toList();
     }
 
     private void suspend() {
