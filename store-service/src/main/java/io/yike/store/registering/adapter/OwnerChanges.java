@@ -47,7 +47,7 @@ class OwnerChanges {
     }
 
     private static void requireStated(String field, boolean isSet, String removal) {
-        if (isSet && OmittedFields.omits(field)) {
+        if (isSet && (OmittedFields.omits(field) || OmittedFields.removes(field))) {
             throw new ProblemException(
                     Problem.malformed(field, "required", "must be the new owner's value, or " + removal));
         }
