@@ -31,6 +31,7 @@
     <module>pages</module>
     <module>libs/tcp-proxy</module>
     <module>libs/engines</module>
+    <module>libs/memory</module>
     <module>libs/osm</module>
     <module>libs/redis</module>
     <module>libs/service-kit</module>
@@ -261,6 +262,11 @@
       <dependency>
         <groupId>io.yike</groupId>
         <artifactId>page-files</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.yike</groupId>
+        <artifactId>memory</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

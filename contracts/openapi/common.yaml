@@ -524,6 +524,7 @@ components:
     BodyTooLarge:
       description: >-
         The request body exceeds the route's size limit (`body_too_large`, or `payload_too_large` from the gateway).
+        An import or a site study may also need more memory than the server allows (`memory_limit`). `detail` names the limit.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}

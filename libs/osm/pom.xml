@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>memory</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -23,6 +23,10 @@
       <artifactId>city-facts</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>memory</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>memory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>travel-time</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,7 @@ export default {
   blacked_out: 'Not available at that time. Choose another time.',
   blackout_invalid: 'The end must come after the start.',
   body_too_large: 'The upload is too large.',
+  memory_limit: 'This needs more memory than the server allows. Split the file, or ask the operator for more memory.',
   booking_begun: 'The booking has started and cannot be changed.',
   booking_ended: 'The booking has ended.',
   booking_not_begun: 'The booking has not started yet.',

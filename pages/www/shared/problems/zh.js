@@ -21,6 +21,7 @@ export default {
   blacked_out: '该时段不开放，请选择其他时间。',
   blackout_invalid: '结束时间必须晚于开始时间。',
   body_too_large: '提交的内容过大。',
+  memory_limit: '所需内存超过了服务器的上限。请拆分文件，或请运营人员增加内存。',
   booking_begun: '预约已开始，无法修改。',
   booking_ended: '预约已结束。',
   booking_not_begun: '预约尚未开始。',

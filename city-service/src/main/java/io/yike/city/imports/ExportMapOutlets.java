@@ -9,6 +9,7 @@ import io.yike.facts.CityFacts;
 import io.yike.kit.compute.LongComputation;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.osm.ExtractMemory;
 import io.yike.travel.streets.StreetMap;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,11 +47,13 @@ class ExportMapOutlets {
         try {
             return extract.isEmpty()
                     ? MapRegister.HEADER
-                    : READING.run(() -> MapRegister.write(
+                    : READING.run(() -> ExtractMemory.read(
                             extract.get(),
-                            categories,
-                            code -> name(rules, code),
-                            city.bounds().orElse(null)));
+                            () -> MapRegister.write(
+                                    extract.get(),
+                                    categories,
+                                    code -> name(rules, code),
+                                    city.bounds().orElse(null))));
         } catch (IOException unreadable) {
             log.warn("Reading the places of the extract failed: {}", unreadable.getMessage());
             throw new ProblemException(Problem.unavailable(Duration.ofMinutes(1)));

@@ -1,15 +1,15 @@
 package io.yike.city.imports;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.yike.city.imports.OutletImports.OutletImport;
 import io.yike.city.register.ImportSettings;
 import io.yike.city.register.MapRegister;
 import io.yike.city.register.Register;
-import io.yike.city.wire.Uploads;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
-import org.springframework.core.io.ByteArrayResource;
 import org.springframework.stereotype.Service;
 
 /// Imports the places of the city's own extract, like an uploaded register.
@@ -33,10 +33,20 @@ public class ImportMapOutlets {
 
     /// Reads the extract's places; empty if it has none. This takes long, so call it before the transaction.
     public Optional<Register> read(ImportSettings settings) {
-        return Optional.of(export.csv())
-                .filter(csv -> !csv.equals(MapRegister.HEADER))
-                .map(csv -> Uploads.read(
-                        new ByteArrayResource(csv.getBytes(UTF_8)), file -> Register.read(file, settings)));
+        String csv = export.csv();
+        if (csv.equals(MapRegister.HEADER)) {
+            return Optional.empty();
+        }
+        try {
+            Path file = Files.createTempFile("yike-map-outlets", null);
+            try {
+                return Optional.of(Register.read(Files.writeString(file, csv), settings));
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException disk) {
+            throw new UncheckedIOException(disk);
+        }
     }
 
     /// Imports the places in the caller's transaction.

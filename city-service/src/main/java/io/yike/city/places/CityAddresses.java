@@ -13,6 +13,7 @@ import io.yike.city.rules.Rulebooks;
 import io.yike.facts.CityFacts;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.osm.ExtractMemory;
 import io.yike.travel.streets.StreetMap;
 import java.io.File;
 import java.io.IOException;
@@ -110,8 +111,11 @@ class CityAddresses {
         Optional<Path> file = extract();
         try {
             if (file.isPresent()) {
-                new ExtractAddresses(facts.country(), facts.languages(), collector)
-                        .read(file.get(), Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_POINT);
+                ExtractMemory.read(file.get(), () -> {
+                    new ExtractAddresses(facts.country(), facts.languages(), collector)
+                            .read(file.get(), Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_POINT);
+                    return collector;
+                });
             }
         } catch (IOException unreadable) {
             Built previous = built;

@@ -2,6 +2,7 @@ package io.yike.city.register;
 
 import io.yike.city.addresses.AddressStyle;
 import io.yike.city.addresses.ListedAddress;
+import io.yike.memory.MemoryBudget;
 import io.yike.tables.Columns;
 import io.yike.tables.Columns.KeywordRule;
 import io.yike.tables.Table;
@@ -57,6 +58,9 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
     private static final Pattern ZERO_FRACTION = Pattern.compile("^(\\d+)[.,]0+$");
     private static final int MAX_ALIASES = 10;
 
+    /// The memory of an address beside its characters, with its share of the statement that stores it.
+    private static final int ADDRESS_BYTES = 500;
+
     /// The number of leading rows from which the city's bounds are estimated if none are set. Later rows are
     /// streamed.
     private static final int ROWS_TO_LOCATE_CITY = 20_000;
@@ -71,7 +75,7 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
             List<TableRow> first = new ArrayList<>();
             TableRow row = Rows.next(table, datums);
             for (; row != null && first.size() < ROWS_TO_LOCATE_CITY; row = Rows.next(table, datums)) {
-                first.add(row);
+                first.add(row.held());
             }
             Area city = importSettings.cityOf(first);
             List<ListedAddress> addresses = new ArrayList<>();
@@ -110,6 +114,7 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
                 .limit(MAX_ALIASES)
                 .toList();
         ListedAddress listed = new ListedAddress(estate, building, address, aliases, point.get());
+        MemoryBudget.hold(ADDRESS_BYTES + (long) Character.BYTES * (estate + building + address + aliases).length());
         table.log().used(row, () -> sample(listed));
         return Optional.of(listed);
     }

@@ -54,7 +54,7 @@ final class Rows {
         List<TableRow> rows = new ArrayList<>();
         var datums = new DatumChoice.Finder(table);
         for (TableRow row = next(table, datums); row != null; row = next(table, datums)) {
-            rows.add(row);
+            rows.add(row.held());
         }
         return rows;
     }

@@ -28,6 +28,7 @@ import io.yike.city.walking.HomeMap;
 import io.yike.city.walking.HomeWalks;
 import io.yike.city.walking.Population.PopulatedCell;
 import io.yike.contracts.city.model.NamedGapJson;
+import io.yike.memory.MemoryBudget;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -61,6 +62,9 @@ class StudySites {
 
     /// A point on a street is not offered this near an outlet, nor within half of the walk if that is less.
     private static final int NEXT_DOOR_METRES = 150;
+
+    /// The memory of one pair of a candidate and a home in its reach, with its copies in the solvers.
+    private static final int BYTES_PER_WALK = 32;
 
     private final CityMap cityMap;
     private final HomeMap homeMap;
@@ -249,7 +253,12 @@ class StudySites {
         }
 
         private Catchment unservedAround(Coordinate site) {
-            return catchments.around(site, metres).only((home, _) -> !served.get(home));
+            return held(catchments.around(site, metres).only((home, _) -> !served.get(home)));
+        }
+
+        private static Catchment held(Catchment homes) {
+            MemoryBudget.hold((long) BYTES_PER_WALK * homes.points().length);
+            return homes;
         }
 
         private boolean helpsTheGap(Catchment homes) {
@@ -355,8 +364,8 @@ class StudySites {
             }
             request.planned().forEach(place -> shorten(catchments.around(place, farthest), currentWalks));
             List<Catchment> candidates = sites.stream()
-                    .map(site ->
-                            catchments.around(site.point(), farthest).only((home, walk) -> walk < currentWalks[home]))
+                    .map(site -> held(
+                            catchments.around(site.point(), farthest).only((home, walk) -> walk < currentWalks[home])))
                     .toList();
             double before = mean(currentWalks, people);
             WalkPlan plan = ShortestWalks.solve(candidates, gapFirst(people), request.count(), currentWalks);

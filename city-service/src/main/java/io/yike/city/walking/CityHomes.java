@@ -6,6 +6,7 @@ import io.yike.city.homes.MapHomes;
 import io.yike.facts.CityFacts;
 import io.yike.kit.compute.LongComputation;
 import io.yike.osm.Box;
+import io.yike.osm.ExtractMemory;
 import io.yike.travel.streets.StreetMap;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ public class CityHomes {
                 version = current;
                 homes = extract.isEmpty()
                         ? MapHomes.NONE
-                        : READING.run(() -> HomeReader.read(extract.get(), bounds().orElse(null)));
+                        : READING.run(() -> ExtractMemory.read(
+                                extract.get(), () -> HomeReader.read(extract.get(), bounds().orElse(null))));
             }
         } catch (IOException unreadable) {
             log.warn("Reading the homes of the extract failed: {}", unreadable.getMessage());

@@ -55,6 +55,9 @@ public class CityMap {
     /// The latest map, whose unchanged categories the next map reuses.
     private @Nullable GapMap lastMap;
 
+    /// The outlets of the cached maps.
+    private List<Outlet> activeOutlets = List.of();
+
     CityMap(
             CityStreets streets,
             Population population,
@@ -198,8 +201,12 @@ public class CityMap {
             @Nullable Integer minutes,
             Instant now) {
         Rules rules = rulebook.rules();
-        List<PopulatedCell> homes = population.list();
-        List<Outlet> activeOutlets = activeOutlets(rules, now);
+        // The cached maps are of the same data, and share one copy of it.
+        Optional<Layers> sibling = cache.values().stream().findAny();
+        List<PopulatedCell> homes = sibling.map(Layers::homes).orElseGet(population::list);
+        if (sibling.isEmpty()) {
+            activeOutlets = activeOutlets(rules, now);
+        }
         List<Integer> limits = new ArrayList<>();
         List<List<OutletLocation>> locations = new ArrayList<>();
         List<CategoryOutlets> supplies = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.yike.city.walking.Population.PopulatedCell;
 import io.yike.city.wire.Refusals;
 import io.yike.kit.id.Ids;
 import io.yike.kit.problem.ProblemException;
+import io.yike.memory.MemoryBudget;
 import io.yike.tables.ReadOptions;
 import io.yike.tables.places.Area;
 import io.yike.tables.places.DatumChoice;
@@ -33,6 +34,9 @@ class ImportPopulation {
 
     /// A larger number of people or square metres is treated as an error in the file.
     private static final int MAX_VALUE = 2_000_000_000;
+
+    /// The memory of a cell, a community or a building, until the population is stored.
+    private static final int ENTRY_BYTES = 400;
 
     private final Population population;
     private final Ids ids;
@@ -101,7 +105,7 @@ class ImportPopulation {
                             .toArray());
             for (int i = 0; i < people.length; i++) {
                 Building building = community.buildings.get(i);
-                cells.computeIfAbsent(Cell.of(building.place()), _ -> new CellTotal())
+                cells.computeIfAbsent(Cell.of(building.place()), _ -> held(new CellTotal()))
                         .add(building.place(), (double) people[i], building.district());
             }
         });
@@ -121,17 +125,22 @@ class ImportPopulation {
         Double people = dwelling.people();
         String community = dwelling.community();
         if (people != null) {
-            cells.computeIfAbsent(Cell.of(dwelling.place()), _ -> new CellTotal())
+            cells.computeIfAbsent(Cell.of(dwelling.place()), _ -> held(new CellTotal()))
                     .add(dwelling.place(), bounded(people, "people", dwelling), dwelling.district());
         } else if (community != null) {
-            Community communityTotal = communities.computeIfAbsent(community, _ -> new Community());
+            Community communityTotal = communities.computeIfAbsent(community, _ -> held(new Community()));
             Double total = dwelling.communityPeople();
             Double area = dwelling.floorArea();
             communityTotal.people =
                     total == null ? communityTotal.people : Math.round(bounded(total, "communityPeople", dwelling));
-            communityTotal.buildings.add(new Building(
-                    dwelling.place(), area == null ? 1 : bounded(area, "floorArea", dwelling), dwelling.district()));
+            communityTotal.buildings.add(held(new Building(
+                    dwelling.place(), area == null ? 1 : bounded(area, "floorArea", dwelling), dwelling.district())));
         }
+    }
+
+    private static <T> T held(T entry) {
+        MemoryBudget.hold(ENTRY_BYTES);
+        return entry;
     }
 
     /// Rounds to whole people. Each cell's remainder is carried to the next, so that the total is preserved.

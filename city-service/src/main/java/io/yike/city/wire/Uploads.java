@@ -7,9 +7,11 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.tables.UnreadableTable;
 import io.yike.tables.places.DatumChoice;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -17,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import org.springframework.core.io.Resource;
 
-/// Reads uploaded files. They are written to disk first, because detecting the format needs the whole file.
+/// Reads uploaded files.
 public final class Uploads {
 
     /// Runs a whole import, with its transaction.
@@ -34,13 +36,7 @@ public final class Uploads {
     /// Parses an upload. An unreadable table results in 400 `malformed_request`.
     public static <T> T read(Resource body, FileParser<T> parser) {
         try {
-            Path file = Files.createTempFile("yike-import", null);
-            try {
-                Files.write(file, body.getContentAsByteArray());
-                return parser.read(file);
-            } finally {
-                Files.deleteIfExists(file);
-            }
+            return parser.read(body.getFilePath());
         } catch (UnreadableTable unreadable) {
             String kind = unreadable.kind().name().toLowerCase(Locale.ROOT);
             throw new ProblemException(new Problem(
@@ -67,9 +63,10 @@ public final class Uploads {
 
     /// Returns the SHA-256 hash of an upload, which identifies the file in an idempotent request.
     public static String hash(Resource body) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(body.getContentAsByteArray());
-            return HexFormat.of().formatHex(digest);
+        try (InputStream content = body.getInputStream()) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            content.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
         } catch (IOException unreadable) {

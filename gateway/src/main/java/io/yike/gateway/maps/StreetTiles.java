@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.yike.gateway.maps.StreetLine.Area;
 import io.yike.gateway.maps.TileShapes.Label;
 import io.yike.gateway.maps.TileShapes.Layer;
+import io.yike.memory.MemoryBudget;
 import io.yike.osm.RoadClass;
 import io.yike.pagefiles.PageFile;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// A segment that crosses a tile's edge is stored whole in both tiles, so clients can join lines by their points.
 final class StreetTiles {
 
-    private static final int CACHE_BYTES = 16 * 1024 * 1024;
+    private static final long CACHE_BYTES = Math.min(16 << 20, MemoryBudget.SHARED.bytes() / 8);
 
     /// The estimated size of a cache entry in bytes, excluding its content.
     private static final int ENTRY_BYTES = 400;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.yike.gateway.maps.StreetData.Point;
 import io.yike.osm.Box;
 import io.yike.osm.Extract;
+import io.yike.osm.ExtractMemory;
 import io.yike.pagefiles.PageFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +120,7 @@ final class Streets {
             throw new IOException(file + " is too large for the memory. Use an .osm.pbf extract of the city.");
         }
         StreetData data = isExtract(file)
-                ? StreetData.ofExtract(file, Extract.maxPoints(heapBytes), languages)
+                ? ExtractMemory.read(file, () -> StreetData.ofExtract(file, Extract.maxPoints(heapBytes), languages))
                 : GeoJsonStreets.read(file);
         About about = new About(
                 data.source(),

@@ -1,5 +1,6 @@
 package io.yike.tables;
 
+import io.yike.memory.MemoryBudget;
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.IOException;
 import java.io.PushbackReader;
@@ -40,7 +41,13 @@ final class JsonFile {
     private static final Set<String> PROPERTIES = Set.of("properties", "attributes");
     private static final List<String> OWN_COLUMNS = List.of("longitude", "latitude", "crs");
 
+    /// One row is parsed into a tree, which can take 45 bytes for each of its characters.
+    private static final int MAX_ROW_CHARACTERS = 1_000_000;
+
+    private static final int TREE_BYTES_PER_CHARACTER = 45;
+
     private final PackedWorkbook workbook = new PackedWorkbook();
+    private final MemoryBudget.Holding treeMemory = MemoryBudget.holding();
     private final PackedWorkbook.Grid grid;
 
     /// The position of each column, by the path of its property.
@@ -48,6 +55,9 @@ final class JsonFile {
 
     private int rows;
     private String crs = "";
+
+    /// The characters that were read for the current tree; -1 between trees.
+    private int treeCharacters = -1;
 
     private JsonFile() throws UnreadableTable {
         grid = workbook.newGrid();
@@ -64,17 +74,44 @@ final class JsonFile {
             while (first >= 0 && first != '{' && first != '[') {
                 first = reader.read();
             }
-            var text = new PushbackReader(reader);
+            var text = new PushbackReader(reader) {
+                @Override
+                public int read(char[] letters, int from, int length) throws IOException {
+                    file.count(length);
+                    return super.read(letters, from, length);
+                }
+            };
             text.unread(first);
             try (JsonParser parser = JSON.createParser(text)) {
                 file.readDocument(parser);
             }
         } catch (JacksonException malformed) {
+            if (malformed.getCause() instanceof UnreadableTable tooLarge) {
+                throw tooLarge;
+            }
             UnreadableTable unreadable = new UnreadableTable(Kind.DAMAGED_JSON, "");
             unreadable.initCause(malformed);
             throw unreadable;
         }
         return file.finish();
+    }
+
+    private JsonNode readTree(JsonParser parser) {
+        treeMemory.release();
+        treeCharacters = 0;
+        JsonNode tree = JSON.readTree(parser);
+        treeCharacters = -1;
+        return tree;
+    }
+
+    private void count(int characters) throws UnreadableTable {
+        if (treeCharacters > MAX_ROW_CHARACTERS) {
+            throw new UnreadableTable(Kind.TOO_LARGE, "One feature has more than 1,000,000 characters");
+        }
+        if (treeCharacters >= 0) {
+            treeCharacters += characters;
+            treeMemory.add((long) TREE_BYTES_PER_CHARACTER * characters);
+        }
     }
 
     private void readDocument(JsonParser parser) throws UnreadableTable {
@@ -87,9 +124,9 @@ final class JsonFile {
             if (parser.nextToken() == JsonToken.START_ARRAY && ROW_ARRAYS.contains(name)) {
                 readRows(parser);
             } else if (name.equals("crs")) {
-                crs = JSON.readTree(parser).at("/properties/name").asString("");
+                crs = readTree(parser).at("/properties/name").asString("");
             } else if (name.equals("spatialReference")) {
-                JsonNode reference = JSON.readTree(parser);
+                JsonNode reference = readTree(parser);
                 crs = "EPSG:"
                         + reference
                                 .path(reference.has("latestWkid") ? "latestWkid" : "wkid")
@@ -102,7 +139,7 @@ final class JsonFile {
 
     private void readRows(JsonParser parser) throws UnreadableTable {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            JsonNode row = JSON.readTree(parser);
+            JsonNode row = readTree(parser);
             if (!row.isObject()) {
                 continue;
             }

@@ -70,7 +70,9 @@ final class PackedWorkbook implements Workbook {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        texts.release();
+    }
 
     /// The cells of one sheet, in any order. Rows and columns are counted from 0.
     final class Grid {

@@ -1,5 +1,6 @@
 package io.yike.tables;
 
+import io.yike.memory.MemoryBudget;
 import io.yike.tables.UnreadableTable.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,10 +13,14 @@ final class SharedTexts {
 
     private static final int PAGE = 1 << 20;
     private static final int MAX_TEXT_BYTES = 0xFFFF;
+
+    /// A string's offset, and its entry in the index of a [PackedWorkbook].
+    private static final int BYTES_PER_TEXT = Integer.BYTES + Long.BYTES;
     /// The memory limit, which is enough for a million items with distinct barcodes and names.
     private static final long MAX_BYTES = 64L << 20;
 
     private final List<byte[]> pages = new ArrayList<>();
+    private final MemoryBudget.Holding memory = MemoryBudget.holding();
     /// The offset of each string across all pages. A string starts with its length in two bytes.
     private int[] offsets = new int[1024];
     private int size;
@@ -31,10 +36,12 @@ final class SharedTexts {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         int length = Math.min(bytes.length, MAX_TEXT_BYTES);
         if (usedInPage + 2 + length > PAGE) {
+            memory.add(PAGE);
             pages.add(new byte[PAGE]);
             usedInPage = 0;
         }
         if (size == offsets.length) {
+            memory.add((long) size * BYTES_PER_TEXT);
             offsets = Arrays.copyOf(offsets, size * 2);
         }
         byte[] page = pages.getLast();
@@ -44,6 +51,10 @@ final class SharedTexts {
         System.arraycopy(bytes, 0, page, usedInPage + 2, length);
         usedInPage += 2 + length;
         size++;
+    }
+
+    void release() {
+        memory.release();
     }
 
     boolean has(int index) {

@@ -1,5 +1,6 @@
 package io.yike.tables;
 
+import io.yike.memory.MemoryBudget;
 import io.yike.tables.HeadingSearch.Found;
 import io.yike.tables.TableSource.Part;
 import java.io.Closeable;
@@ -24,6 +25,7 @@ public final class TableFile implements Closeable {
     private final TableSource source;
     private final Columns columns;
     private final ReadOptions options;
+    private final MemoryBudget.Holding sampleMemory = MemoryBudget.holding();
 
     private TableFile(TableSource source, Columns columns, ReadOptions options) {
         this.source = source;
@@ -46,6 +48,7 @@ public final class TableFile implements Closeable {
     /// Like [#samples()], but with only the rows that pass the test.
     public List<TableSample> samples(Predicate<TableRow> isSampled) throws IOException {
         List<TableSample> samples = new ArrayList<>();
+        sampleMemory.release();
         for (Part part : source.parts()) {
             List<TableRow> rows = new ArrayList<>();
             List<String> texts = part.found().heading().texts();
@@ -68,6 +71,7 @@ public final class TableFile implements Closeable {
                             && line.flaw() == null
                             && !cells.equals(texts)
                             && !cells.stream().allMatch(String::isEmpty)) {
+                        sampleMemory.add(row.heapBytes());
                         rows.add(row);
                         width = source.isDelimited() ? width : Math.max(width, cells.size());
                     }
@@ -95,6 +99,7 @@ public final class TableFile implements Closeable {
 
     @Override
     public void close() throws IOException {
+        sampleMemory.release();
         source.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.yike.tables;
 
+import io.yike.memory.MemoryBudget;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,32 @@ public record TableRow(
         List<String> cells,
         Map<String, String> fields,
         @Nullable RowFlaw flaw) {
+
+    // The memory of a row, of each filled cell beside its characters, and of each field. A row and a field include the
+    // record that an import makes of them.
+    private static final int ROW_BYTES = 400;
+    private static final int CELL_BYTES = 48;
+    private static final int FIELD_BYTES = 80;
+
+    /// Counts this row against the [MemoryBudget] until the import ends, and returns it. Code that keeps rows calls it.
+    public TableRow held() {
+        MemoryBudget.hold(heapBytes());
+        return this;
+    }
+
+    /// Estimates the memory that keeping this row takes.
+    public long heapBytes() {
+        return heapBytes(cells) + (long) FIELD_BYTES * fields.size();
+    }
+
+    /// Estimates the memory that keeping a row of these cells takes.
+    public static long heapBytes(List<String> cells) {
+        long bytes = ROW_BYTES;
+        for (String cell : cells) {
+            bytes += cell.isEmpty() ? Long.BYTES : CELL_BYTES + (long) Character.BYTES * cell.length();
+        }
+        return bytes;
+    }
 
     /// Returns the cell at a position from 0; empty if the row is shorter.
     public String cell(int place) {

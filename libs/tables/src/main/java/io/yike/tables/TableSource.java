@@ -63,7 +63,7 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
         } else {
             return text(path, columns, options, takesAnyTable);
         }
-        return workbook(workbook, null, columns, options, takesAnyTable);
+        return workbook(path, workbook, null, columns, options, takesAnyTable);
     }
 
     private static TableSource text(Path path, Columns columns, ReadOptions options, boolean takesAnyTable)
@@ -79,10 +79,10 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
         String beginning = new String(letters, 0, count);
         if (beginning.stripLeading().startsWith("<")) {
             Charset named = MarkupFile.encoding(path, beginning, encoding, options);
-            return workbook(MarkupFile.read(path, named, beginning), named, columns, options, takesAnyTable);
+            return workbook(path, MarkupFile.read(path, named, beginning), named, columns, options, takesAnyTable);
         }
         if (JsonFile.beginsLikeJson(beginning)) {
-            return workbook(JsonFile.read(path, encoding), encoding, columns, options, takesAnyTable);
+            return workbook(path, JsonFile.read(path, encoding), encoding, columns, options, takesAnyTable);
         }
         Part foundByNames = null;
         Part foundByShape = null;
@@ -122,13 +122,19 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
     }
 
     private static TableSource workbook(
-            Workbook workbook, @Nullable Charset encoding, Columns columns, ReadOptions options, boolean takesAnyTable)
+            Path path,
+            Workbook workbook,
+            @Nullable Charset encoding,
+            Columns columns,
+            ReadOptions options,
+            boolean takesAnyTable)
             throws IOException {
         try {
+            long fileBytes = Files.size(path);
             List<Part> foundByNames = new ArrayList<>();
             Part foundByShape = null;
             for (Sheet sheet : workbook.sheets()) {
-                Opening rows = () -> sheet.rows().open(columns.isForm());
+                Opening rows = () -> new BoundedRecords(sheet.rows().open(columns.isForm()), fileBytes);
                 HeadingSearch search;
                 try (Records records = rows.open()) {
                     search = new HeadingSearch(records, columns);

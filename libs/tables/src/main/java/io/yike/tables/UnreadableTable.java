@@ -61,12 +61,12 @@ public final class UnreadableTable extends IOException {
         return kind;
     }
 
-    /// Returns the names of the affected sheets or columns, or an empty string.
+    /// Returns the names of the affected sheets or columns, or the exceeded limit, or an empty string.
     public String detail() {
         return detail;
     }
 
-    /// Returns the names of the affected sheets or columns, or else a sentence about the cause.
+    /// Returns the [#detail], or else a sentence about the cause.
     public String explanation() {
         return detail.isEmpty() ? describe(kind) : detail;
     }

@@ -1,5 +1,6 @@
 package io.yike.tables;
 
+import io.yike.memory.BudgetExceeded;
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.Closeable;
 import java.io.IOException;
@@ -31,12 +32,15 @@ interface Workbook extends Closeable {
         Records open(boolean isForm) throws IOException;
     }
 
-    /// Converts a parser's exception. A nested [UnreadableTable] is unwrapped, and anything else counts as a damaged
-    /// workbook.
+    /// Converts a parser's exception. A nested [UnreadableTable] is unwrapped, a [BudgetExceeded] is thrown, and
+    /// anything else counts as a damaged workbook.
     static IOException damaged(Exception cause) {
         for (Throwable deeper = cause; deeper != null; deeper = deeper.getCause()) {
             if (deeper instanceof UnreadableTable unreadableTable) {
                 return unreadableTable;
+            }
+            if (deeper instanceof BudgetExceeded exceeded) {
+                throw exceeded;
             }
         }
         if (cause instanceof XMLStreamException parsing

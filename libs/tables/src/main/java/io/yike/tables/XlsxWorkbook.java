@@ -27,6 +27,11 @@ final class XlsxWorkbook implements Workbook {
 
     /// The limit on uncompressed content. A full sheet of 1,048,576 rows with 20 cells takes about half of it.
     private static final long MAX_CONTENT_BYTES = 2L << 30;
+
+    /// A small file has a lower limit, so that it cannot cost seconds. Each pass over a sheet counts.
+    private static final long CONTENT_BYTES_OF_ANY_FILE = 32L << 20;
+
+    private static final long CONTENT_BYTES_PER_BYTE = 300;
     /// The size limit for the parts that list the other parts.
     private static final long MAX_INDEX_BYTES = 8L << 20;
     /// The limit on the number of sheets and other parts.
@@ -43,12 +48,14 @@ final class XlsxWorkbook implements Workbook {
     private final ZipFile zip;
     private final CellStyles styles = new CellStyles();
     private final BoundedXml index = new BoundedXml(MAX_INDEX_BYTES);
-    private final BoundedXml content = new BoundedXml(MAX_CONTENT_BYTES);
+    private final BoundedXml content;
     private final SharedTexts texts = new SharedTexts();
     private final List<Sheet> sheets = new ArrayList<>();
 
-    private XlsxWorkbook(ZipFile zip) {
+    private XlsxWorkbook(ZipFile zip, long fileBytes) {
         this.zip = zip;
+        content = new BoundedXml(
+                Math.min(MAX_CONTENT_BYTES, CONTENT_BYTES_OF_ANY_FILE + CONTENT_BYTES_PER_BYTE * fileBytes));
     }
 
     static Workbook open(Path file) throws IOException {
@@ -58,7 +65,7 @@ final class XlsxWorkbook implements Workbook {
         } catch (ZipException damaged) {
             throw Workbook.damaged(damaged);
         }
-        XlsxWorkbook workbook = new XlsxWorkbook(zip);
+        XlsxWorkbook workbook = new XlsxWorkbook(zip, file.toFile().length());
         try {
             workbook.readParts();
             return workbook;
@@ -250,6 +257,7 @@ final class XlsxWorkbook implements Workbook {
 
     @Override
     public void close() throws IOException {
+        texts.release();
         zip.close();
     }
 }

@@ -214,6 +214,15 @@ class WorkbookTest {
     }
 
     @Test
+    void refusesASmallWorkbookWhoseRowsAllNameALongText() throws IOException {
+        zip(
+                "<row><c t='s'><v>0</v></c></row>" + "<row><c t='s'><v>1</v></c></row>".repeat(19_999),
+                "<si><t>条码</t></si><si><t>" + "钻".repeat(16_000) + "</t></si>");
+
+        assertUnreadable(Kind.TOO_LARGE);
+    }
+
+    @Test
     void keepsTheZerosThatAFormatShows() throws IOException {
         save(book -> {
             Worksheet sheet = book.newWorksheet("a");

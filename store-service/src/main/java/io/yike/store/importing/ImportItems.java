@@ -1,6 +1,7 @@
 package io.yike.store.importing;
 
 import io.yike.kit.id.Ids;
+import io.yike.memory.MemoryBudget;
 import io.yike.store.StoreSettings;
 import io.yike.store.importing.ImportLines.Line;
 import io.yike.store.importing.ImportLines.Numbering;
@@ -20,6 +21,7 @@ import io.yike.store.ranking.Codes;
 import io.yike.store.registering.domain.Author;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.RestrictedCategories;
+import io.yike.tables.TableRow;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -48,6 +50,9 @@ public class ImportItems {
 
     /// An import that has written no batch for this long is no longer considered in progress.
     private static final Duration STALLED_AFTER = Duration.ofMinutes(1);
+
+    /// The memory that applying a line takes beside its cells: the item before and after, and the statements' values.
+    private static final int LINE_BYTES = 2_000;
 
     private final ItemImports imports;
     private final Items items;
@@ -161,10 +166,12 @@ public class ImportItems {
         ItemImport progress = started;
         ExpectedChanges changes = new ExpectedChanges(
                 store, restricted.rulesOf(store.id()), clock.instant(), lines.numbering() != Numbering.PROGRAM);
+        MemoryBudget.Holding batchMemory = MemoryBudget.holding();
         boolean ended = false;
         try {
             List<Line> batch = new ArrayList<>(settings.importBatch());
             for (@Nullable Line line = lines.next(); line != null; line = lines.next()) {
+                batchMemory.add(LINE_BYTES + TableRow.heapBytes(cells(line)));
                 batch.add(mode.apply(line));
                 if (batch.size() == settings.importBatch()) {
                     Optional<ItemImport> applied = applyBatch(
@@ -180,6 +187,7 @@ public class ImportItems {
                     }
                     progress = applied.get();
                     batch.clear();
+                    batchMemory.release();
                 }
             }
             if (mode.dropsAbsent() && !started.isDryRun()) {
@@ -210,12 +218,20 @@ public class ImportItems {
             ended = true;
             return finished.<ReadOutcome>map(ReadOutcome.Finished::new).orElseGet(ReadOutcome.Superseded::new);
         } finally {
+            batchMemory.release();
             if (!ended) {
                 Instant now = clock.instant();
                 ItemImport failed = progress.ended(State.FAILED, null, now);
                 transactions.executeWithoutResult(_ -> imports.save(failed));
             }
         }
+    }
+
+    private static List<String> cells(Line line) {
+        return switch (line) {
+            case Line.Valid valid -> valid.cells();
+            case Line.Invalid invalid -> invalid.error().cells();
+        };
     }
 
     /// Makes sure that each row changes only the item of its own goods.

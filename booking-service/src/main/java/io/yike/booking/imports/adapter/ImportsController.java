@@ -23,7 +23,6 @@ import io.yike.tables.lists.ListTooLarge;
 import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -90,17 +89,10 @@ class ImportsController implements FacilityImportsApi {
         return ResponseEntity.ok(ImportWire.report(report));
     }
 
-    /// The upload is written to disk first, because detecting its format needs the whole file.
     private ImportList.Report run(
             Facility facility, String list, Resource body, Function<Path, ListReader.Upload> upload) {
         try {
-            Path path = Files.createTempFile("yike-list", null);
-            try {
-                Files.write(path, body.getContentAsByteArray());
-                return importList.run(facility, list, upload.apply(path));
-            } finally {
-                Files.deleteIfExists(path);
-            }
+            return importList.run(facility, list, upload.apply(body.getFilePath()));
         } catch (UnreadableTable unreadable) {
             throw malformed("body", WireValues.wireValue(unreadable.kind()), unreadable.explanation());
         } catch (UnclearList unclear) {

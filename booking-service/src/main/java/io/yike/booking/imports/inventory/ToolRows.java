@@ -71,7 +71,7 @@ final class ToolRows {
             }
             units += tool.quantity();
             if (units > ListTooLarge.LIMIT) {
-                throw new ListTooLarge();
+                throw new ListTooLarge("units");
             }
             tool.labels().forEach(label -> listedLabels.add(InventoryCells.key(label)));
             read.add(tool);

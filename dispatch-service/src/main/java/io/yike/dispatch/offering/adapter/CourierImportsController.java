@@ -75,23 +75,26 @@ class CourierImportsController implements CourierImportsApi {
         CourierList reader = new CourierList(city.phoneNumbers());
         FileQuestions questions = new FileQuestions(sheet == null ? Map.of() : Map.of("sheet", sheet), trial);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        WholeList list = LISTS.run(() -> read(body, reader, options, questions));
-        List<Imported> rows = LISTS.run(() -> importCouriers.run(fleet, list, reader, trial));
-        if (!trial && rows.isEmpty()) {
-            throw new ProblemException(Problem.unprocessable("nothing_imported", "No row of the file was imported"));
-        }
-        return ResponseEntity.ok(new CourierImportJson(
-                count(rows, RowEffect.ADDED),
-                count(rows, RowEffect.CHANGED),
-                count(rows, RowEffect.UNCHANGED),
-                rows.stream().map(CourierImportsController::wire).toList(),
-                List.of(json.convertValue(questions.list(), CourierImportQuestionJson[].class)),
-                json.convertValue(list.table().reading(), TableReadingJson.class)));
+        return ResponseEntity.ok(LISTS.run(() -> {
+            WholeList list = read(body, reader, options, questions);
+            List<Imported> rows = importCouriers.run(fleet, list, reader, trial);
+            if (!trial && rows.isEmpty()) {
+                throw new ProblemException(
+                        Problem.unprocessable("nothing_imported", "No row of the file was imported"));
+            }
+            return new CourierImportJson(
+                    count(rows, RowEffect.ADDED),
+                    count(rows, RowEffect.CHANGED),
+                    count(rows, RowEffect.UNCHANGED),
+                    rows.stream().map(CourierImportsController::wire).toList(),
+                    List.of(json.convertValue(questions.list(), CourierImportQuestionJson[].class)),
+                    json.convertValue(list.table().reading(), TableReadingJson.class));
+        }));
     }
 
     private static WholeList read(Resource body, CourierList reader, ReadOptions options, FileQuestions questions) {
         try {
-            WholeList list = WholeList.read(body.getContentAsByteArray(), reader.kind(), options, questions);
+            WholeList list = WholeList.read(body.getFilePath(), reader.kind(), options, questions);
             list.require(options, "No column has the couriers' names", "name", "lastName");
             return list;
         } catch (UnreadableTable unreadable) {

@@ -18,7 +18,6 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.CacheControl;
@@ -50,8 +49,7 @@ class PhotoResponses {
         try (InputStream stream = body.getInputStream()) {
             byte[] content = stream.readNBytes((int) Math.min(largest + 1, Integer.MAX_VALUE - 8));
             if (content.length > largest) {
-                throw new ProblemException(
-                        new Problem(413, "body_too_large", "The body is too large", null, List.of(), null));
+                throw new ProblemException(Problem.bodyTooLarge(largest));
             }
             return content;
         } catch (IOException broken) {

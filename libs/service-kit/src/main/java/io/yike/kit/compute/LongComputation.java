@@ -1,5 +1,7 @@
 package io.yike.kit.compute;
 
+import io.yike.memory.MemoryBudget;
+import io.yike.memory.MemoryBudget.Work;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -14,17 +16,11 @@ import org.springframework.security.core.context.SecurityContextHolder;
 /// Requests and loops run on virtual threads, which share a few carrier threads and are not preempted. A few long
 /// computations on them would stall every service of the process. This class runs them on platform threads, which
 /// the operating system preempts. Each kind has its own limit, so that a login does not wait for a route search.
+/// What the work counts with [MemoryBudget#hold] is released when it ends.
 public final class LongComputation {
 
     private final String name;
     private final Semaphore freeThreads;
-
-    /// Work that returns a result or throws.
-    @FunctionalInterface
-    public interface Work<T, E extends Exception> {
-
-        T compute() throws E;
-    }
 
     /// Creates a kind with one thread for each processor, and at least two.
     ///
@@ -56,7 +52,7 @@ public final class LongComputation {
                         MDC.setContextMap(logContext);
                     }
                     SecurityContextHolder.setContext(caller);
-                    result.complete(work.compute());
+                    result.complete(MemoryBudget.SHARED.run(work));
                 } catch (Throwable thrown) {
                     result.completeExceptionally(new CompletionException(thrown));
                 }

@@ -49,7 +49,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
             throws ServletException, IOException {
         long limit = limitOf(request).toBytes();
         if (request.getContentLengthLong() > limit) {
-            problems.write(tooLarge(), request, response);
+            problems.write(Problem.bodyTooLarge(limit), request, response);
             return;
         }
         String type = request.getContentType();
@@ -66,10 +66,6 @@ final class BodyLimitFilter extends OncePerRequestFilter {
 
     private static Problem typeUnknown() {
         return new Problem(415, "unsupported_media_type", "The media type is not supported", null, List.of(), null);
-    }
-
-    private static Problem tooLarge() {
-        return new Problem(413, "body_too_large", "The body is too large", null, List.of(), null);
     }
 
     private DataSize limitOf(HttpServletRequest request) {

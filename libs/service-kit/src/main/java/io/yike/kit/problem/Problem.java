@@ -2,6 +2,7 @@ package io.yike.kit.problem;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// An error response: RFC 9457 problem details with a stable code and no internal information.
@@ -67,6 +68,17 @@ public record Problem(
     /// 409: the request conflicts with the current state.
     public static Problem conflict(String code, String title, FieldProblem... fields) {
         return new Problem(409, code, title, null, List.of(fields), null);
+    }
+
+    /// 413: the body exceeds its route's limit.
+    public static Problem bodyTooLarge(long limitBytes) {
+        return new Problem(
+                413,
+                "body_too_large",
+                "The body is too large",
+                String.format(Locale.ROOT, "The limit of this route is %,d bytes.", limitBytes),
+                List.of(),
+                null);
     }
 
     /// 422: the request violates a business rule.

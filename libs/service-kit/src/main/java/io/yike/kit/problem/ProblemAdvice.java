@@ -2,6 +2,7 @@ package io.yike.kit.problem;
 
 import io.yike.kit.jdbc.RetryableSqlStates;
 import io.yike.kit.jdbc.StatementTimeout;
+import io.yike.memory.BudgetExceeded;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,6 +73,12 @@ final class ProblemAdvice extends ResponseEntityExceptionHandler {
     ResponseEntity<Object> serviceUnavailable(ServiceUnavailable unavailable, ServletWebRequest request) {
         log.warn("Returning 503: {}", unavailable.getMessage());
         return respond(StandardProblems.unavailable(), new HttpHeaders(), request);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Object> noMemory(BudgetExceeded exceeded, ServletWebRequest request) {
+        log.warn("Refusing a request: {}", exceeded.getMessage());
+        return respond(StandardProblems.of(exceeded), new HttpHeaders(), request);
     }
 
     /// Returns 503 while the database is unavailable, so that the client can retry. A connection lost
@@ -152,8 +159,9 @@ final class ProblemAdvice extends ResponseEntityExceptionHandler {
             HttpHeaders headers,
             HttpStatusCode status,
             WebRequest request) {
-        if (cause(unreadable, BodyTooLarge.class).isPresent()) {
-            return respond(StandardProblems.bodyTooLarge(), headers, request);
+        Optional<BodyTooLarge> tooLarge = cause(unreadable, BodyTooLarge.class);
+        if (tooLarge.isPresent()) {
+            return respond(Problem.bodyTooLarge(tooLarge.get().limitBytes()), headers, request);
         }
         List<FieldProblem> fields =
                 cause(unreadable, JacksonException.class).map(FieldProblems::of).orElse(List.of());

@@ -2,6 +2,7 @@ package io.yike.kit.problem;
 
 import io.yike.kit.jdbc.RetryableSqlStates;
 import io.yike.kit.jdbc.StatementTimeout;
+import io.yike.memory.BudgetExceeded;
 import java.time.Duration;
 import java.util.List;
 
@@ -37,8 +38,11 @@ final class StandardProblems {
         return of(500, "internal_error", "Something went wrong on our side");
     }
 
-    static Problem bodyTooLarge() {
-        return of(413, "body_too_large", "The body is too large");
+    static Problem of(BudgetExceeded exceeded) {
+        Problem problem = exceeded.isTemporary()
+                ? unavailable()
+                : of(413, "memory_limit", "The request needs more memory than the server allows");
+        return problem.withDetail(String.valueOf(exceeded.getMessage()));
     }
 
     static Problem busy() {
@@ -72,7 +76,7 @@ final class StandardProblems {
             case 404 -> Problem.notFound();
             case 405 -> of(405, "method_not_allowed", "The method is not allowed here");
             case 406 -> of(406, "not_acceptable", "None of the accepted media types is available");
-            case 413 -> bodyTooLarge();
+            case 413 -> of(413, "body_too_large", "The body is too large");
             case 415 -> of(415, "unsupported_media_type", "The media type is not supported");
             case 503 -> unavailable();
             default ->

@@ -111,9 +111,9 @@ public final class ListReader {
             if (reason != null) {
                 table.log().skipped(row, reason);
             } else if (rows.size() == ListTooLarge.LIMIT) {
-                throw new ListTooLarge();
+                throw new ListTooLarge("rows");
             } else {
-                rows.add(row);
+                rows.add(row.held());
             }
         }
         return rows;

@@ -10,7 +10,6 @@ import io.yike.tables.TableRow;
 import io.yike.tables.TableSample;
 import io.yike.tables.lists.ImportQuestion.Example;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,14 +53,13 @@ public record WholeList(List<TableRow> rows, Table table) {
         }
     }
 
-    /// Reads a file's content.
+    /// Reads a file.
     ///
     /// @throws UnreadableTable if it has no table
     /// @throws UnclearList if it is too long, or the question `sheet` needs an answer
-    public static WholeList read(byte[] content, Kind kind, ReadOptions options, FileQuestions questions)
+    public static WholeList read(Path path, Kind kind, ReadOptions options, FileQuestions questions)
             throws IOException {
-        Path path = Files.createTempFile("yike-list", null);
-        try (TableFile file = TableFile.open(Files.write(path, content), kind.fields(), options)) {
+        try (TableFile file = TableFile.open(path, kind.fields(), options)) {
             List<Sheet> sheets = SheetChoice.choose(
                     file.samples().stream()
                             .map(sample -> measure(sample, kind, options))
@@ -77,8 +75,6 @@ public record WholeList(List<TableRow> rows, Table table) {
             try (Table table = file.read(numbers, heading.places())) {
                 return new WholeList(readRows(table, first.content(), kind.maxRows()), table);
             }
-        } finally {
-            Files.deleteIfExists(path);
         }
     }
 
@@ -107,7 +103,7 @@ public record WholeList(List<TableRow> rows, Table table) {
                 throw new UnclearList(
                         "body", "too_large", String.format(Locale.ROOT, "The file has more than %,d rows", maxRows));
             } else {
-                rows.add(row);
+                rows.add(row.held());
             }
         }
         return rows;

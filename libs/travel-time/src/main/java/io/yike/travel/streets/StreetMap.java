@@ -2,6 +2,7 @@ package io.yike.travel.streets;
 
 import io.yike.osm.Box;
 import io.yike.osm.Extract;
+import io.yike.osm.ExtractMemory;
 import io.yike.osm.UnreadableExtract;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;
@@ -74,7 +75,8 @@ public final class StreetMap {
             WeakReference<StreetMap> cachedMap = SHARED.get(version);
             StreetMap map = cachedMap == null ? null : cachedMap.get();
             if (map == null) {
-                map = read(file, Runtime.getRuntime().maxMemory());
+                map = ExtractMemory.read(
+                        file, () -> read(file, Runtime.getRuntime().maxMemory()));
                 SHARED.put(version, new WeakReference<>(map));
             }
             return map;

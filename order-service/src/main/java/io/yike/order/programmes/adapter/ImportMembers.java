@@ -17,8 +17,6 @@ import io.yike.tables.UnreadableTable;
 import io.yike.tables.wire.TableReadings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -52,25 +50,17 @@ class ImportMembers {
     private record MemberFile(Table table, List<TableRow> rows, List<ListedMember> members, int unreadable) {}
 
     MemberImportJson run(UUID programmeId, Resource body, ReadOptions options, boolean dryRun, boolean removeAbsent) {
-        try {
-            Path path = Files.createTempFile("yike-members", null);
-            try {
-                Files.write(path, body.getContentAsByteArray());
-                try (Table table = Table.open(path, MemberColumns.COLUMNS, options)) {
-                    if (!table.heading().has("name") && !options.assignsColumns()) {
-                        throw malformed("column_missing", "name");
-                    }
-                    MemberFile file = read(table);
-                    Map<String, UUID> accountsByPhone = accounts.byPhone(file.members().stream()
-                            .flatMap(member -> Stream.ofNullable(member.phone()))
-                            .distinct()
-                            .toList());
-                    return Objects.requireNonNull(
-                            transaction.execute(_ -> apply(programmeId, file, accountsByPhone, dryRun, removeAbsent)));
-                }
-            } finally {
-                Files.deleteIfExists(path);
+        try (Table table = Table.open(body.getFilePath(), MemberColumns.COLUMNS, options)) {
+            if (!table.heading().has("name") && !options.assignsColumns()) {
+                throw malformed("column_missing", "name");
             }
+            MemberFile file = read(table);
+            Map<String, UUID> accountsByPhone = accounts.byPhone(file.members().stream()
+                    .flatMap(member -> Stream.ofNullable(member.phone()))
+                    .distinct()
+                    .toList());
+            return Objects.requireNonNull(
+                    transaction.execute(_ -> apply(programmeId, file, accountsByPhone, dryRun, removeAbsent)));
         } catch (UnreadableTable unreadable) {
             throw malformed(WireValues.wireValue(unreadable.kind()), unreadable.explanation());
         } catch (IOException disk) {
@@ -89,7 +79,7 @@ class ImportMembers {
             }
             try {
                 members.add(columns.read(row));
-                rows.add(row);
+                rows.add(row.held());
             } catch (MemberColumns.UnusableRow unusable) {
                 table.log().skipped(row, unusable.reason());
                 unreadable += unusable.reason().equals(MemberColumns.TOTAL_ROW_REASON) ? 0 : 1;

@@ -113,7 +113,7 @@ final class SiteReader {
         }
         binCount += row.bins().size();
         if (binCount > ListTooLarge.LIMIT) {
-            throw new ListTooLarge();
+            throw new ListTooLarge("bins");
         }
         if (site.rows().isEmpty()) {
             sites.add(site);

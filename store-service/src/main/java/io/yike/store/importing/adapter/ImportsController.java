@@ -76,8 +76,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Validated
 class ImportsController {
 
-    /// An import also waits for the database. With fewer threads, small files would wait for a few large ones.
     private static final String NO_LICENCE = "none:";
+
+    /// An import also waits for the database. With fewer threads, small files would wait for a few large ones.
     private static final LongComputation IMPORTS = new LongComputation("item-import", 8);
 
     private static final int PROBLEMS_SHOWN = 20;
@@ -265,8 +266,7 @@ class ImportsController {
         } catch (ImportLines.Malformed malformed) {
             throw malformed(malformed.field(), malformed.code(), String.valueOf(malformed.getMessage()));
         } catch (BodyTooLarge tooLarge) {
-            throw new ProblemException(
-                    new Problem(413, "body_too_large", "The body is too large", null, List.of(), null));
+            throw new ProblemException(Problem.bodyTooLarge(tooLarge.limitBytes()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.yike.store.importing.reading;
 
+import io.yike.memory.MemoryBudget;
 import io.yike.store.importing.Catalogue;
 import io.yike.store.importing.ImportLines;
 import io.yike.store.importing.ImportLines.Line;
@@ -64,6 +65,7 @@ final class BranchRows implements Catalogue {
     private final Map<UUID, List<TableRow>> held = new HashMap<>();
     private final List<LineError> errors = new ArrayList<>();
     private final Set<String> unknownBranches = new LinkedHashSet<>();
+    private final MemoryBudget.Holding heldMemory = MemoryBudget.holding();
     private final List<Store> covered;
     private long commonRows;
     private long unknownBranchRows;
@@ -109,7 +111,7 @@ final class BranchRows implements Catalogue {
         Map<String, String> fields = new HashMap<>(row.fields());
         ignoredStockRows += isFilled(fields.remove("onHand")) ? 1 : 0;
         keys(row).forEach(key -> commonByKey.put(key, common.size()));
-        common.add(new TableRow(row.line(), row.cells(), fields, row.flaw()));
+        common.add(new TableRow(row.line(), row.cells(), fields, row.flaw()).held());
     }
 
     /// A failed formula such as `#N/A` is an unknown branch, and not all of them.
@@ -167,6 +169,7 @@ final class BranchRows implements Catalogue {
 
     private void holdFrom(Store first) throws IOException {
         held.clear();
+        heldMemory.release();
         long rows = 0;
         for (Store store : covered.subList(covered.indexOf(first), covered.size())) {
             long own = counts.getOrDefault(store.id(), 0L);
@@ -181,7 +184,10 @@ final class BranchRows implements Catalogue {
                     .filter(branch -> !branch.isEmpty())
                     .flatMap(this::storeOf)
                     .map(store -> held.get(store.id()))
-                    .ifPresent(own -> own.add(row)));
+                    .ifPresent(own -> {
+                        heldMemory.add(row.heapBytes());
+                        own.add(row);
+                    }));
         }
     }
 

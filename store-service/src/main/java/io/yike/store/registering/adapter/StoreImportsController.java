@@ -13,6 +13,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.wire.WireValues;
+import io.yike.memory.MemoryBudget;
 import io.yike.store.StoreSettings;
 import io.yike.store.photos.LicencePhotos;
 import io.yike.store.registering.Editor;
@@ -57,6 +58,9 @@ class StoreImportsController implements StoreImportsApi {
     private static final LongComputation IMPORTS = new LongComputation("store-import");
     private static final Pattern NDJSON = Pattern.compile("\\s*\\{");
     private static final int PROBLEMS_SHOWN = 20;
+
+    /// The memory of the file as one text and as lines.
+    private static final int TEXT_BYTES_PER_BYTE = 5;
 
     private final ImportStores importStores;
     private final StoreAccess access;
@@ -111,13 +115,13 @@ class StoreImportsController implements StoreImportsApi {
         var report = new StoreImportJson(0, 0, 0, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         try {
             IMPORTS.run(() -> {
-                byte[] content = body.getContentAsByteArray();
+                MemoryBudget.hold(TEXT_BYTES_PER_BYTE * body.contentLength());
                 ImportStores.Run run = importStores.begin(chainId, editor, trial);
-                String text = new String(content, StandardCharsets.UTF_8).replace("\uFEFF", "");
+                String text = body.getContentAsString(StandardCharsets.UTF_8).replace("\uFEFF", "");
                 if (NDJSON.matcher(text).lookingAt()) {
-                    return readLines(text.lines().toList(), run, profiles, report);
+                    return readLines(text.lines().limit(StoreTable.MAX_ROWS + 1).toList(), run, profiles, report);
                 }
-                WholeList list = WholeList.read(content, StoreTable.KIND, options, questions);
+                WholeList list = WholeList.read(body.getFilePath(), StoreTable.KIND, options, questions);
                 list.require(options, "No column has the stores' numbers", "storeNumber");
                 var table = new StoreTable(
                         city, list.table(), chooseDatum(list, questions), usualHours, radiusMetres, chainOnly);
