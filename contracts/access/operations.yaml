@@ -9,6 +9,10 @@ operations:
     any: {operator: replays events after fixing the cause of the failure}
   discardDeadLetter:
     any: {operator: discards events that cannot be fixed}
+  listInterruptedJobs:
+    any: {operator: finds the job that ends a process}
+  retryInterruptedJob:
+    any: {operator: restarts a job after fixing the cause}
   getPrivacySettings:
     any: {operator: writes the privacy notice}
   listBuiltInTexts:

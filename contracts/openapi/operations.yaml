@@ -19,6 +19,8 @@ security:
 tags:
   - name: DeadLetters
     description: Events that a service could not apply.
+  - name: InterruptedJobs
+    description: Background jobs that were running when a process ended.
   - name: ServiceSetup
     description: The settings and texts from which the operator's page makes a privacy notice and a language file.
   - name: Attention
@@ -223,6 +225,50 @@ paths:
         '404': {$ref: '#/components/responses/OtherService'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/services/{service}/interrupted-jobs:
+    parameters:
+      - {$ref: '#/components/parameters/Service'}
+    get:
+      tags: [InterruptedJobs]
+      operationId: listInterruptedJobs
+      x-complete: true
+      summary: List interrupted background jobs
+      description: Role `operator`. A job is listed until one of its runs ends.
+      responses:
+        '200':
+          description: The jobs.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InterruptedJobList'}
+              example: {items: [{service: recycling-service, kind: plan-routes, interruptions: 2, aliveAt: '2026-11-23T10:00:00Z', retryAt: '2026-11-23T10:04:00Z'}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/OtherService'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/services/{service}/interrupted-jobs/{kind}/retry:
+    parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: kind
+        in: path
+        required: true
+        description: The job's `kind`.
+        schema: {type: string, maxLength: 64, pattern: '^[a-z][a-z-]*$'}
+        example: plan-routes
+    post:
+      tags: [InterruptedJobs]
+      operationId: retryInterruptedJob
+      summary: Retry an interrupted job now
+      description: Role `operator`. The request has no effect if no job of this kind is waiting.
+      responses:
+        '204': {description: The job starts within a few seconds.}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/OtherService'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/services/{service}/attention:
     parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -303,6 +349,23 @@ components:
           schema: {$ref: 'common.yaml#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:dead_letter_unreadable', title: The message is not a valid event, status: 422, code: dead_letter_unreadable}
   schemas:
+    InterruptedJobList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          description: One entry for each kind.
+          items: {$ref: '#/components/schemas/InterruptedJob'}
+    InterruptedJob:
+      type: object
+      required: [service, kind, interruptions, aliveAt]
+      properties:
+        service: {type: string, description: The service that runs the job.}
+        kind: {type: string, description: 'The name of the job, such as `plan-routes`.'}
+        interruptions: {type: integer, format: int32, description: How many of its runs in a row never ended.}
+        aliveAt: {type: string, format: date-time, description: When it was last known to be running.}
+        retryAt: {type: string, format: date-time, description: When it runs again. Absent while it is running.}
     AttentionCounts:
       type: object
       required: [items]

@@ -1,5 +1,6 @@
-/// Stuck messages: disabled webhook endpoints, and dead letters.
-import { requestWithRetry } from '../../shared/api.js';
+/// Stuck messages: disabled webhook endpoints, dead letters, and background jobs that a crash interrupted.
+import { requestJson, requestWithRetry } from '../../shared/api.js';
+import { formatTime } from '../../shared/i18n.js';
 import { fetchAll } from '../../shared/lists.js';
 import { polled, cachedResource } from '../../shared/polling.js';
 import { texts } from '../texts.js';
@@ -41,6 +42,11 @@ const deadLetters = polled(async () => {
   }
   return [...groups.values()];
 }, pollSeconds(30));
+
+const interruptedJobs = polled(
+  async () => (await Promise.all(SERVICES.map(service => requestJson('GET', `/v1/services/${service}/interrupted-jobs`)))).flatMap(list => list.items),
+  pollSeconds(30),
+);
 
 /**
  * Returns the name of an endpoint's owner, if that is an organisation.
@@ -112,8 +118,37 @@ const deadLettersItem = group => ({
   }),
 });
 
+/**
+ * @param {{service: string, kind: string, interruptions: number, aliveAt: string, retryAt?: string}} job
+ * @returns {StuckItem}
+ */
+const interruptedJobItem = ({ service, kind, interruptions, aliveAt, retryAt }) => ({
+  key: `${service} ${kind}`,
+  group: 'messages',
+  urgency: interruptions > 1 ? 2 : 6,
+  since: aliveAt,
+  title: texts.jobInterrupted(kind === 'plan-routes' ? texts.routePlanning : kind),
+  details: () => ({
+    more: texts.jobRetry(interruptions, retryAt && formatTime(retryAt)),
+    where: service,
+    actions: retryAt
+      ? [
+          {
+            name: texts.retryNow,
+            run: () =>
+              requestWithRetry('POST', `/v1/services/${service}/interrupted-jobs/${kind}/retry`).then(
+                interruptedJobs().reload,
+              ),
+            done: texts.retryRequested,
+          },
+        ]
+      : [],
+  }),
+});
+
 /** @type {import('./item.js').Source[]} */
 export const SOURCES = [
   { name: texts.sources.endpoints, source: endpoints, toItem: endpointItem },
   { name: texts.sources.letters, source: deadLetters, toItem: deadLettersItem },
+  { name: texts.sources.backgroundJobs, source: interruptedJobs, toItem: interruptedJobItem },
 ];

@@ -99,6 +99,12 @@ class OrderAccessIT extends CouponJourney {
                 .as(Role.OPERATOR, () -> by(operator).get(letters).shows(deadLetter()))
                 .on("getPrivacySettings")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/privacy-settings"))
+                .on("listInterruptedJobs")
+                .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/interrupted-jobs"))
+                .on("retryInterruptedJob")
+                .as(
+                        Role.OPERATOR,
+                        () -> by(operator).post("/v1/services/order-service/interrupted-jobs/sum-up-ledger/retry"))
                 .on("listBuiltInTexts")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/texts"))
                 .on("listAttentionCounts")

@@ -95,6 +95,39 @@ class TodayPageTest extends PageTest {
     }
 
     @Test
+    void retriesAJobThatWasRunningWhenTheServerStopped() {
+        FakeLedger ledger = openCity();
+        overview(ledger, 0, List.of(), List.of());
+        String jobs = "/v1/services/recycling-service/interrupted-jobs";
+        ledger.get(
+                jobs,
+                Map.of(
+                        "items",
+                        List.of(Map.of(
+                                "service",
+                                "recycling-service",
+                                "kind",
+                                "plan-routes",
+                                "interruptions",
+                                2,
+                                "aliveAt",
+                                ledger.time(),
+                                "retryAt",
+                                ledger.time()))));
+        var api = new FakeRecycling(platform);
+        api.stub("POST " + jobs + "/plan-routes/retry", "");
+        Page page = browsers.open(platform.uri() + "/city/?view=stuck", 390, "en");
+
+        assertThat(page.locator(".stuck > li")).containsText("background job: route planning");
+        assertThat(page.locator(".stuck > li")).containsText("2 times · next try at");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        screenshot(page, "interrupted-job");
+        press(page, "Retry now");
+
+        assertThat(page.getByText("The job starts shortly")).isVisible();
+    }
+
+    @Test
     void removesAFormerOwnersConnectionsAfterAQuestion() {
         FakeLedger ledger = openCity();
         overview(ledger, 0, List.of(), List.of());
@@ -320,7 +353,10 @@ class TodayPageTest extends PageTest {
                         "recycling-points")
                 .forEach(name -> ledger.list("/v1/" + name, List.of()));
         Stream.of("identity", "order", "store", "dispatch", "webhook", "booking", "recycling", "city")
-                .forEach(name -> ledger.list("/v1/services/" + name + "-service/dead-letters", List.of()));
+                .forEach(name -> {
+                    ledger.list("/v1/services/" + name + "-service/dead-letters", List.of());
+                    ledger.get("/v1/services/" + name + "-service/interrupted-jobs", Map.of("items", List.of()));
+                });
         Stream.of("order", "booking", "recycling").forEach(name -> {
             ledger.list("/v1/services/" + name + "-service/refunds", List.of());
             ledger.list("/v1/services/" + name + "-service/payment-issues", List.of());

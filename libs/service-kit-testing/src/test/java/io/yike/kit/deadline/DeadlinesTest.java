@@ -21,6 +21,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -274,6 +275,82 @@ class DeadlinesTest {
         } finally {
             instance.stop();
         }
+    }
+
+    /// Ends a run as the end of the process would: nothing after it runs.
+    private static final class Crash extends Error {}
+
+    @Test
+    void aRecurringJobThatEndsTheProcessWaitsLongerEachTimeUntilARunEnds() {
+        var unfinished = new UnfinishedRuns(jdbc, clock);
+        String kind = "crashing-" + UUID.randomUUID();
+        AtomicInteger crashes = new AtomicInteger(5);
+        Recurring job = Deadlines.every(Duration.ofSeconds(2), kind, _ -> {
+            if (crashes.getAndDecrement() > 0) {
+                throw new Crash();
+            }
+        });
+        DeadlineRunner runner =
+                new DeadlineRunner(jdbc, transactions, Map::of, clock, new SimpleMeterRegistry(), traces);
+        List<Long> pauses = new ArrayList<>();
+
+        for (int start = 0; start < 5; start++) {
+            runner.scheduleRecurring(List.of(job));
+            DeadlineRunner.Next next = runner.next(List.of(job), 1).getFirst();
+            assertThatThrownBy(() -> runner.run(next, job, job::every)).isInstanceOf(Crash.class);
+            runner.scheduleRecurring(List.of(job));
+            Duration pause = Duration.between(
+                    clock.instant(), runner.next(List.of(job), 1).getFirst().at());
+            pauses.add(Math.round(pause.toSeconds() / 60.0));
+            clock.advance(Duration.ofSeconds(20));
+        }
+
+        assertThat(pauses).containsExactly(0L, 4L, 16L, 60L, 60L);
+        assertThat(unfinished.list())
+                .filteredOn(listed -> listed.kind().equals(kind))
+                .singleElement()
+                .matches(listed -> listed.interruptions() == 5 && listed.isWaiting());
+        unfinished.retryNow(kind);
+        DeadlineRunner.Next retry = runner.next(List.of(job), 1).getFirst();
+        assertThat(retry.at()).isBeforeOrEqualTo(clock.instant());
+        runner.run(retry, job, job::every);
+        assertThat(unfinished.list()).noneMatch(listed -> listed.kind().equals(kind));
+    }
+
+    @Test
+    void aLongDeadlineThatEndsTheProcessIsRetriedAtOnceAndThenAfterAPause() {
+        UUID token = UUID.randomUUID();
+        String kind = "crashing-" + token;
+        jdbc.sql("INSERT INTO deadline (kind, id, token, due) VALUES (?, 'x', ?, '2000-01-01')")
+                .params(kind, token)
+                .update();
+        AtomicInteger runs = new AtomicInteger();
+        DeadlineHandler crashing = new DeadlineHandler() {
+            @Override
+            public String kind() {
+                return kind;
+            }
+
+            @Override
+            public void on(String id, Instant now) {
+                int run = runs.incrementAndGet();
+                await().until(() -> jdbc.sql("SELECT unfinished_runs = ? FROM deadline WHERE token = ?")
+                        .params(run, token)
+                        .query(Boolean.class)
+                        .single());
+                throw new Crash();
+            }
+        };
+        var runner = new DeadlineRunner(
+                jdbc, transactions, () -> Map.of(kind, crashing), clock, new SimpleMeterRegistry(), traces);
+
+        assertThatThrownBy(() -> runner.run(token)).isInstanceOf(Crash.class);
+        assertThat(runner.next(List.of(), 1).getFirst().at()).isBeforeOrEqualTo(clock.instant());
+        assertThatThrownBy(() -> runner.run(token)).isInstanceOf(Crash.class);
+
+        assertThat(runner.next(List.of(), 1).getFirst().at())
+                .isAfter(clock.instant().plusSeconds(30));
+        jdbc.sql("DELETE FROM deadline WHERE token = ?").param(token).update();
     }
 
     @Test

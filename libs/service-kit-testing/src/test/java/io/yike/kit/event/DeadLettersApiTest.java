@@ -44,6 +44,7 @@ class DeadLettersApiTest {
     private static final String REPLAYS = "/v1/services/sample-service/dead-letter-replays";
     private static final String PRIVACY = "/v1/services/sample-service/privacy-settings";
     private static final String TEXTS = "/v1/services/sample-service/texts";
+    private static final String JOBS = "/v1/services/sample-service/interrupted-jobs";
     private static final String ATTENTION = "/v1/services/sample-service/attention";
 
     @Autowired
@@ -190,6 +191,26 @@ class DeadLettersApiTest {
     }
 
     @Test
+    void showsAnInterruptedJobAndEndsItsPause() {
+        jdbc.sql("""
+                        INSERT INTO deadline (kind, id, token, due, retry_at, alive_at, unfinished_runs)
+                        VALUES ('sum-up', '', gen_random_uuid(), :later, :later, :before, 2)""")
+                .param("later", Row.utc(clock.instant().plusSeconds(3600)))
+                .param("before", Row.utc(clock.instant().minusSeconds(60)))
+                .update();
+
+        assertThat(operator().get(JOBS).json().at("/items/0/interruptions").asInt())
+                .isEqualTo(2);
+        assertThat(api().as(Tokens.service()).get(ATTENTION).json().findValuesAsString("kind"))
+                .contains("job_interrupted");
+        assertThat(operator().post(JOBS + "/sum-up/retry").status()).isEqualTo(204);
+        assertThat(Instant.parse(operator().get(JOBS).text("/items/0/retryAt"))).isBeforeOrEqualTo(clock.instant());
+        assertThat(operator().get(JOBS + "?unknown=1").status()).isEqualTo(400);
+        assertThat(operator().post(JOBS + "/NO/retry").status()).isEqualTo(400);
+        jdbc.sql("DELETE FROM deadline WHERE kind = 'sum-up'").update();
+    }
+
+    @Test
     void requiresAnOperatorAndThisServicesName() {
         UUID dead = insertDeadLetter();
         String other = LETTERS.replace("sample", "other");
@@ -198,6 +219,8 @@ class DeadLettersApiTest {
                 (client, base) -> client.get(base),
                 (client, base) -> client.get(base.replace("dead-letters", "privacy-settings")),
                 (client, base) -> client.get(base.replace("dead-letters", "texts")),
+                (client, base) -> client.get(base.replace("dead-letters", "interrupted-jobs")),
+                (client, base) -> client.post(base.replace("dead-letters", "interrupted-jobs/sum-up/retry")),
                 (client, base) -> client.get(base + "/" + dead),
                 (client, base) -> client.post(base + "/" + dead + "/replay"),
                 (client, base) -> client.post(base + "/" + dead + "/discard", why),
@@ -276,6 +299,10 @@ class DeadLettersApiTest {
                 .as(Role.OPERATOR, () -> byOperator().get(PRIVACY))
                 .on("listAttentionCounts")
                 .as(Role.SERVICE, () -> OwnersCall.by(Tokens.service()).get(ATTENTION))
+                .on("listInterruptedJobs")
+                .as(Role.OPERATOR, () -> byOperator().get(JOBS))
+                .on("retryInterruptedJob")
+                .as(Role.OPERATOR, () -> byOperator().post(JOBS + "/sum-up/retry"))
                 .on("listBuiltInTexts")
                 .as(Role.OPERATOR, () -> byOperator().get(TEXTS))
                 .on("getDeadLetter")

@@ -3,6 +3,7 @@ package io.yike.kit.deadline;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.yike.kit.attention.AttentionQuery;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.loop.Activity;
@@ -59,6 +60,12 @@ class DeadlineAutoConfiguration {
                 clock,
                 poll,
                 activity);
+    }
+
+    @Bean
+    AttentionQuery interruptedJobs() {
+        return new AttentionQuery(
+                "job_interrupted", "SELECT since FROM (" + UnfinishedRuns.INTERRUPTED + ") AS job WHERE is_waiting");
     }
 
     private static SingletonSupplier<Map<String, DeadlineHandler>> byKind(ObjectProvider<DeadlineHandler> handlers) {

@@ -8,10 +8,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 ///
 /// The running instance holds an advisory lock on the token until the transaction ends, so instances share
 /// the work. If an instance is killed, the database releases the lock with its session, and another
-/// instance runs the deadline at its next poll.
+/// instance runs the deadline at its next poll. [UnfinishedRuns] delays work that has died more often.
 final class DeadlineRunner {
 
     private static final Logger log = LoggerFactory.getLogger(DeadlineRunner.class);
@@ -36,10 +38,15 @@ final class DeadlineRunner {
     /// A scheduled deadline.
     ///
     /// @param at when it runs or is retried
-    record Next(UUID token, String kind, Instant at) {}
+    record Next(UUID token, String kind, Instant at, int unfinishedRuns) {}
 
     private record Due(
-            String kind, String id, Instant due, @Nullable String traceparent) {}
+            String kind,
+            String id,
+            Instant due,
+            int failures,
+            int unfinishedRuns,
+            @Nullable String traceparent) {}
 
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
@@ -47,6 +54,7 @@ final class DeadlineRunner {
     private final Clock clock;
     private final MeterRegistry meters;
     private final TraceContexts traces;
+    private final UnfinishedRuns unfinished;
 
     DeadlineRunner(
             JdbcClient jdbc,
@@ -61,6 +69,7 @@ final class DeadlineRunner {
         this.clock = clock;
         this.meters = meters;
         this.traces = traces;
+        this.unfinished = new UnfinishedRuns(jdbc, clock);
     }
 
     /// Registers the lateness timer of each kind before any deadline is due, because an alert cannot fire
@@ -75,13 +84,14 @@ final class DeadlineRunner {
     /// run new kinds.
     List<Next> next(Collection<Recurring> recurring, int limit) {
         return jdbc.sql("""
-                        SELECT token, kind, coalesce(retry_at, due) AS at FROM deadline
+                        SELECT token, kind, coalesce(retry_at, due) AS at, unfinished_runs FROM deadline
                          WHERE kind = ANY (:kinds)
                          ORDER BY coalesce(retry_at, due)
                          LIMIT :limit""")
                 .param("kinds", kinds(recurring))
                 .param("limit", limit)
-                .query(Row.to(row -> new Next(row.uuid("token"), row.text("kind"), row.instant("at"))))
+                .query(Row.to(row -> new Next(
+                        row.uuid("token"), row.text("kind"), row.instant("at"), row.integer("unfinished_runs"))))
                 .list();
     }
 
@@ -96,6 +106,7 @@ final class DeadlineRunner {
             jdbc.sql("""
                             INSERT INTO deadline (kind, id, token, due) VALUES (:kind, '', :token, :now)
                             ON CONFLICT (kind, id) DO UPDATE SET due = least(deadline.due, :next)
+                            WHERE deadline.retry_at IS NULL
                             """)
                     .param("kind", recurring.kind())
                     .param("token", UUID.randomUUID())
@@ -115,37 +126,49 @@ final class DeadlineRunner {
     /// starts, so a crash during the run does not need to be detected.
     ///
     /// @param pauseAfterSuccess returns the time from the end of a successful run to the next run
-    void run(UUID token, Recurring recurring, Supplier<Duration> pauseAfterSuccess) {
+    void run(Next next, Recurring recurring, Supplier<Duration> pauseAfterSuccess) {
+        Duration pause = Collections.min(List.of(recurring.every(), RETRY_DELAY_AFTER_FAILURE));
+        int runs = next.unfinishedRuns() + 1;
         UUID claimedToken = UUID.randomUUID();
-        if (!reschedule(token, claimedToken, recurring.every())) {
+        if (!reschedule(next.token(), claimedToken, runs, runs == 1 ? pause : UnfinishedRuns.pauseAfter(runs))) {
             return;
         }
-        Duration pause = recurring.every();
+        if (runs > 1) {
+            log.warn("Retrying recurring job {}, whose last {} runs never ended", recurring.kind(), runs - 1);
+        }
+        CountDownLatch ended = unfinished.watch(claimedToken, 0, runs, UnfinishedRuns.pauseAfter(runs));
         try {
             Instant now = clock.instant();
             traces.continueFrom(null, "yike.deadline", recurring.kind(), "", () -> recurring.run(now));
             pause = pauseAfterSuccess.get();
         } catch (RuntimeException failure) {
             log.warn("Recurring job {} failed and will be retried", recurring.kind(), failure);
-            pause = pause.compareTo(RETRY_DELAY_AFTER_FAILURE) < 0 ? pause : RETRY_DELAY_AFTER_FAILURE;
+        } finally {
+            ended.countDown();
         }
-        if (!reschedule(claimedToken, claimedToken, pause)) {
-            log.debug("Recurring job {} took longer than its interval", recurring.kind());
+        if (!reschedule(claimedToken, UUID.randomUUID(), 0, pause)) {
+            log.debug("Another run of recurring job {} has begun meanwhile", recurring.kind());
         }
     }
 
     /// Moves the next run of a recurring job to this time, unless it is earlier.
     void bringForward(String kind, Instant due) {
-        jdbc.sql("UPDATE deadline SET due = least(due, :due) WHERE kind = :kind AND id = ''")
+        jdbc.sql("UPDATE deadline SET due = least(due, :due) WHERE kind = :kind AND id = '' AND retry_at IS NULL")
                 .param("due", Row.utc(due))
                 .param("kind", kind)
                 .update();
     }
 
-    private boolean reschedule(UUID from, UUID to, Duration pause) {
-        return jdbc.sql("UPDATE deadline SET token = :to, due = :due, retry_at = NULL WHERE token = :from")
+    private boolean reschedule(UUID from, UUID to, int unfinishedRuns, Duration pause) {
+        Instant now = clock.instant();
+        return jdbc.sql("""
+                        UPDATE deadline SET token = :to, due = :due, unfinished_runs = :runs, alive_at = :now,
+                            retry_at = CASE WHEN :runs > 0 THEN CAST(:due AS timestamptz) END
+                        WHERE token = :from""")
                         .param("to", to)
-                        .param("due", Row.utc(clock.instant().plus(pause)))
+                        .param("due", Row.utc(now.plus(pause)))
+                        .param("runs", unfinishedRuns)
+                        .param("now", Row.utc(now))
                         .param("from", from)
                         .update()
                 == 1;
@@ -178,12 +201,14 @@ final class DeadlineRunner {
     private Optional<Due> find(UUID token) {
         // Does not lock the row: all code, including the handler, locks the aggregate first and its
         // deadline second.
-        return jdbc.sql("SELECT kind, id, due, traceparent FROM deadline WHERE token = :token")
+        return jdbc.sql("SELECT * FROM deadline WHERE token = :token")
                 .param("token", token)
                 .query(Row.to(row -> new Due(
                         row.text("kind"),
                         row.text("id"),
                         row.instant("due"),
+                        row.integer("failures"),
+                        row.integer("unfinished_runs"),
                         row.findText("traceparent").orElse(null))))
                 .optional();
     }
@@ -195,9 +220,14 @@ final class DeadlineRunner {
         }
         Instant now = clock.instant();
         lateness(due.kind()).record(Duration.between(due.due(), now));
+        // An order must not wait because a process died once beside its deadline, so the first retry has no pause.
+        CountDownLatch ended = unfinished.watch(
+                token, due.failures(), due.unfinishedRuns() + 1, UnfinishedRuns.pauseAfter(due.unfinishedRuns()));
         try (var _ = MDC.putCloseable("deadline", due.kind());
                 var _ = MDC.putCloseable("subject", due.id())) {
             handler.on(due.id(), now);
+        } finally {
+            ended.countDown();
         }
         // Delete by token, so that the deadline stays if the handler has set it again with a new token.
         jdbc.sql("DELETE FROM deadline WHERE token = :token")
@@ -213,7 +243,7 @@ final class DeadlineRunner {
     private void postpone(UUID token) {
         jdbc.sql("""
                         UPDATE deadline
-                           SET failures = failures + 1,
+                           SET failures = failures + 1, unfinished_runs = 0,
                                retry_at = CAST(:now AS timestamptz)
                                    + least(interval '500 milliseconds' * power(2, least(failures, 10)), interval '1 minute')
                          WHERE token = :token""")

@@ -121,7 +121,7 @@ final class DeadlineSweep extends Loop {
                 break;
             }
             running.add(deadline.token());
-            Thread.ofVirtual().name("deadline").start(() -> run(deadline.token(), jobsByKind.get(deadline.kind())));
+            Thread.ofVirtual().name("deadline").start(() -> run(deadline, jobsByKind.get(deadline.kind())));
         }
         Duration sleepTime;
         if (due.size() > POLL_BATCH_SIZE) {
@@ -149,18 +149,18 @@ final class DeadlineSweep extends Loop {
         return jobsByKind;
     }
 
-    private void run(UUID token, @Nullable Recurring recurringWork) {
+    private void run(DeadlineRunner.Next deadline, @Nullable Recurring recurringWork) {
         try {
             if (recurringWork == null) {
-                runner.run(token);
+                runner.run(deadline.token());
             } else {
-                jobs.run(token, recurringWork);
+                jobs.run(deadline, recurringWork);
             }
         } catch (RuntimeException failure) {
             // The database is unavailable. The row remains, so the deadline is retried.
             log.warn("Running a deadline failed; it will be retried: {}", failure.getMessage());
         } finally {
-            running.remove(token);
+            running.remove(deadline.token());
             freeSlots.release();
         }
     }

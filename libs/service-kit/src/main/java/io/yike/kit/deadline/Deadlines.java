@@ -50,7 +50,7 @@ public final class Deadlines {
                         SELECT kind, id, token, due, traceparent FROM last_deadline_change WHERE token IS NOT NULL
                         ON CONFLICT (kind, id) DO UPDATE SET
                             token = EXCLUDED.token, due = EXCLUDED.due, traceparent = EXCLUDED.traceparent,
-                            failures = 0, retry_at = NULL
+                            failures = 0, retry_at = NULL, unfinished_runs = 0
                     )""");
 
     private final DeferredWrites writes;

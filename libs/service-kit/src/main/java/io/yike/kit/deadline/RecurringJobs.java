@@ -5,7 +5,6 @@ import io.yike.kit.loop.IdleCheck;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -30,23 +29,23 @@ final class RecurringJobs {
         this.wakeSweep = wakeSweep;
     }
 
-    void run(UUID token, Recurring job) {
+    void run(DeadlineRunner.Next next, Recurring job) {
         if (job.followsChanges()) {
-            runAndPostponeIfIdle(token, job);
+            runAndPostponeIfIdle(next, job);
         } else {
-            runner.run(token, job, job::every);
+            runner.run(next, job, job::every);
             // The job may have written outside a transaction.
             activity.recordChange();
         }
     }
 
-    private void runAndPostponeIfIdle(UUID token, Recurring job) {
+    private void runAndPostponeIfIdle(DeadlineRunner.Next next, Recurring job) {
         IdleCheck check = checksByKind.computeIfAbsent(job.kind(), _ -> activity.untilChange());
         var isPostponed = new AtomicBoolean();
         postponedByKind.remove(job.kind());
         check.beginPoll();
         try {
-            runner.run(token, job, () -> {
+            runner.run(next, job, () -> {
                 isPostponed.set(!check.isChanged() && job.every().compareTo(IdleCheck.LONGEST_SKIP) < 0);
                 return isPostponed.get() ? IdleCheck.LONGEST_SKIP : job.every();
             });

@@ -7,6 +7,7 @@ import io.yike.kit.attention.AttentionController;
 import io.yike.kit.attention.AttentionCounts;
 import io.yike.kit.attention.AttentionQuery;
 import io.yike.kit.deadline.Deadlines;
+import io.yike.kit.deadline.InterruptedJobsController;
 import io.yike.kit.deadline.Recurring;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.DeferredWrites;
@@ -275,6 +276,15 @@ class EventAutoConfiguration {
         ServiceSetupController serviceSetupController(
                 ConfigurableEnvironment environment, ObjectProvider<BuiltInTexts> texts, CurrentCaller caller) {
             return new ServiceSetupController(environment, texts, caller);
+        }
+
+        @Bean
+        InterruptedJobsController interruptedJobsController(
+                @Value("${spring.application.name}") String service,
+                JdbcClient jdbc,
+                Clock clock,
+                CurrentCaller caller) {
+            return new InterruptedJobsController(service, jdbc, clock, caller);
         }
 
         @Bean
