@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +99,25 @@ class CollectingIT extends RecyclingTestBase {
         assertThat(before.entrySet().stream().filter(stop -> stop.getValue().equals(after.get(stop.getKey()))))
                 .as("stops that kept their crew and id")
                 .hasSizeGreaterThan(before.size() / 4);
+    }
+
+    /// More places than one search may hold, whatever the heap is.
+    @Test
+    void plansALargeDayInRegionsThatLeaveEachOthersRoutesAlone() {
+        List<UUID> crews = Stream.generate(() -> city.startedCrew(Map.of("shiftEnd", "22:00")))
+                .limit(4)
+                .toList();
+        insertJobs(2100);
+
+        runCollectingLoop();
+        Map<UUID, UUID> promised = firstStops();
+        ApiResponse again = plan();
+
+        assertThat(promised).containsOnlyKeys(crews);
+        assertThat(firstStops()).isEqualTo(promised);
+        assertThat(again.json().path("routes")).hasSize(4);
+        assertThat(liveStops().size() + again.json().path("unplanned").size()).isEqualTo(2100);
+        assertThat(countJobsWithoutStopOrReason()).isZero();
     }
 
     @Test
@@ -192,7 +212,7 @@ class CollectingIT extends RecyclingTestBase {
         jdbc.sql("""
                 WITH point AS (
                     INSERT INTO recycling_point (point_id, name, latitude, longitude, registered_at)
-                    SELECT gen_random_uuid(), 'Gate', 31.18 + 0.0011 * (n * 37 % 180), 121.38 + 0.0011 * (n * 101 % 180), :now
+                    SELECT gen_random_uuid(), 'Gate', 31.18 + 0.0011 * (n * 37 % 180), 121.38 + 0.0011 * (n * 101 % 180) + 0.0001 * (n / 180), :now
                     FROM generate_series(1, :points) AS n
                     RETURNING point_id)
                 INSERT INTO recycling_job (job_id, point_id, state, urgency, raised_at, not_before)

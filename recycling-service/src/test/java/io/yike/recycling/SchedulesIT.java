@@ -3,7 +3,6 @@ package io.yike.recycling;
 import static io.yike.recycling.CrewVisits.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -192,12 +191,10 @@ class SchedulesIT extends WithBins {
     }
 
     @Test
-    void theLoopWakesForAVisitAndARetiredPointHasNone() {
+    void aRetiredPointHasNoVisit() {
         crew(Map.of());
         UUID point = pointOn("tue");
         goTo(monday, 23);
-        assertThat(createJobs.hasWorkBy(city.now().plus(Duration.ofMinutes(61))))
-                .isTrue();
         goTo(monday.plusDays(1), 6);
         assertThat(openJobs(point)).hasSize(1);
 

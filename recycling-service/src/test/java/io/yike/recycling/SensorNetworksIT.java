@@ -119,24 +119,6 @@ class SensorNetworksIT extends RecyclingTestBase {
         assertThat(openAlarmKinds(pointId)).isEmpty();
     }
 
-    /// An idle collecting loop asks these questions to know whether it may skip rounds.
-    @Test
-    void aSensorsSilenceIsForeseen() {
-        SensorServer server = SensorServer.create(city, "things_stack");
-        server.connectBin(EUI);
-        server.send(thingsStack(EUI, city.now(), "{\"distance\": 1100}"));
-        Duration staleAfter = settings.telemetry().staleAfter();
-        Instant later = city.now().plus(Duration.ofDays(20 * 365));
-        findSilentSensors();
-
-        assertThat(alarms.hasNewlySilentAt(city.now(), staleAfter)).isFalse();
-        assertThat(alarms.hasNewlySilentAt(later, staleAfter)).isTrue();
-
-        alarms.updateSilent(later, staleAfter);
-        assertThat(alarms.hasNewlySilentAt(later, staleAfter)).isFalse();
-        assertThat(createJobs.hasWorkBy(later)).isTrue();
-    }
-
     private void findSilentSensors() {
         alarms.updateSilent(city.now(), settings.telemetry().staleAfter());
         createJobs.run();

@@ -1,5 +1,8 @@
 package io.yike.recycling.collecting;
 
+import static io.yike.kit.jdbc.ManyRows.column;
+
+import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.recycling.collecting.domain.BinCalendar;
 import io.yike.recycling.points.StoredSchedules;
@@ -7,9 +10,9 @@ import io.yike.recycling.schedules.domain.Schedule;
 import io.yike.recycling.schedules.domain.VisitDays;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,7 +60,7 @@ class BinCalendars {
 
     /// Deletes the calendars of bins that have lost their schedule or are no longer active.
     void deleteUnscheduled() {
-        jdbc.sql("DELETE FROM bin_calendar WHERE bin_id NOT IN (SELECT bin_id FROM (" + SCHEDULED_BINS + ") AS b)")
+        jdbc.sql("DELETE FROM bin_calendar c WHERE NOT EXISTS (" + SCHEDULED_BINS + " AND bin.bin_id = c.bin_id)")
                 .update();
     }
 
@@ -102,28 +105,32 @@ class BinCalendars {
                 .list();
     }
 
-    void put(ScheduledBin bin, BinCalendar calendar, Basis basis) {
-        Instant countedAt = calendar.countedAt();
+    /// Stores calendars that have one basis.
+    void put(Map<ScheduledBin, BinCalendar> calendarByBin, Basis basis) {
+        Collection<BinCalendar> calendars = calendarByBin.values();
+        ManyRows.expect(jdbc, calendars.size());
         jdbc.sql("""
                 INSERT INTO bin_calendar (
                     bin_id, weekdays, every_weeks, week, next_visit, visit_from, counted_at, previous_from, schedule,
                     crew_weekdays, holidays_hash)
-                VALUES (
-                    :id, :weekdays, :everyWeeks, :week, :next, :from, :countedAt, :previous, :schedule, :crewDays, :hash)
+                SELECT *, :crewDays, :hash
+                FROM unnest(:ids::uuid[], :weekdays::int[], :everyWeeks::int[], :weeks::int[], :next::date[],
+                    :from::date[], :countedAt::timestamptz[], :previous::date[], :schedules::text[])
                 ON CONFLICT (bin_id) DO UPDATE SET
-                    weekdays = :weekdays, every_weeks = :everyWeeks, week = :week, next_visit = :next,
-                    visit_from = :from, counted_at = :countedAt, previous_from = :previous, schedule = :schedule,
+                    weekdays = excluded.weekdays, every_weeks = excluded.every_weeks, week = excluded.week,
+                    next_visit = excluded.next_visit, visit_from = excluded.visit_from, counted_at = excluded.counted_at,
+                    previous_from = excluded.previous_from, schedule = excluded.schedule,
                     crew_weekdays = :crewDays, holidays_hash = :hash
                 """)
-                .param("id", bin.binId())
-                .param("weekdays", calendar.days().weekdayBits())
-                .param("everyWeeks", calendar.days().everyWeeks())
-                .param("week", calendar.days().week())
-                .param("next", calendar.nextVisit())
-                .param("from", calendar.from())
-                .param("countedAt", countedAt == null ? null : Row.utc(countedAt), Types.TIMESTAMP_WITH_TIMEZONE)
-                .param("previous", calendar.previousFrom())
-                .param("schedule", StoredSchedules.text(bin.schedule()))
+                .param("ids", column(calendarByBin.keySet(), ScheduledBin::binId))
+                .param("weekdays", column(calendars, each -> each.days().weekdayBits()))
+                .param("everyWeeks", column(calendars, each -> each.days().everyWeeks()))
+                .param("weeks", column(calendars, each -> each.days().week()))
+                .param("next", column(calendars, BinCalendar::nextVisit))
+                .param("from", column(calendars, BinCalendar::from))
+                .param("countedAt", column(calendars, BinCalendar::countedAt))
+                .param("previous", column(calendars, BinCalendar::previousFrom))
+                .param("schedules", column(calendarByBin.keySet(), bin -> StoredSchedules.text(bin.schedule())))
                 .param("crewDays", basis.crewWeekdays())
                 .param("hash", basis.holidaysHash())
                 .update();

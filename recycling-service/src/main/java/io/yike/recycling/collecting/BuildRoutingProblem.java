@@ -1,34 +1,30 @@
 package io.yike.recycling.collecting;
 
-import io.yike.kit.holidays.CityHolidays;
 import io.yike.kit.time.Span;
 import io.yike.recycling.RecyclingSettings;
-import io.yike.recycling.collecting.domain.CityDay;
+import io.yike.recycling.collecting.ReadCollectionDay.CrewStatus;
+import io.yike.recycling.collecting.ReadCollectionDay.DueJob;
+import io.yike.recycling.collecting.ReadCollectionDay.Today;
 import io.yike.recycling.collecting.domain.CollectionJob;
 import io.yike.recycling.collecting.domain.Crew;
-import io.yike.recycling.collecting.domain.Loaded;
-import io.yike.recycling.collecting.domain.Plant;
 import io.yike.recycling.collecting.domain.Skill;
 import io.yike.recycling.collecting.domain.Stop;
-import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupNeeds;
 import io.yike.recycling.pickups.domain.PickupState;
-import io.yike.recycling.points.Points;
 import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.routes.DayPlan;
 import io.yike.recycling.routes.DayProblem;
 import io.yike.recycling.routes.Job;
 import io.yike.recycling.routes.Plan;
+import io.yike.recycling.routes.Regions;
 import io.yike.recycling.routes.RoutingProblem;
 import io.yike.recycling.routes.Vehicle;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;
+import io.yike.travel.StraightLineTravelTimes;
 import io.yike.travel.TravelTimes;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,93 +36,22 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 
 /// Builds the routing problem from the crews on duty, their current stops, and the jobs that are due.
 @Component
 class BuildRoutingProblem {
 
-    private static final int DAY_SECONDS = 86_400;
-
     /// A closing time, in seconds since midnight, that is later than the end of any of today's shifts.
-    private static final int NEVER = 2 * DAY_SECONDS;
+    private static final int NEVER = 2 * ReadCollectionDay.DAY_SECONDS;
 
-    private final CityHolidays holidays;
-    private final Jobs jobs;
-    private final Crews crews;
-    private final Stops stops;
     private final LaterLoads laterLoads;
-    private final Points points;
-    private final Pickups pickups;
-    private final TravelTimes travelTimes;
     private final RecyclingSettings settings;
-    private final Clock clock;
 
-    /// The travel times that were fetched on one day.
-    private record KeptTimes(LocalDate day, TravelTimeMatrix matrix) {}
-
-    private volatile KeptTimes kept = new KeptTimes(LocalDate.MIN, TravelTimeMatrix.EMPTY);
-
-    BuildRoutingProblem(
-            CityHolidays holidays,
-            Jobs jobs,
-            Crews crews,
-            Stops stops,
-            LaterLoads laterLoads,
-            Points points,
-            Pickups pickups,
-            TravelTimes travelTimes,
-            RecyclingSettings settings,
-            Clock clock) {
-        this.holidays = holidays;
-        this.jobs = jobs;
-        this.crews = crews;
-        this.stops = stops;
+    BuildRoutingProblem(LaterLoads laterLoads, RecyclingSettings settings) {
         this.laterLoads = laterLoads;
-        this.points = points;
-        this.pickups = pickups;
-        this.travelTimes = travelTimes;
         this.settings = settings;
-        this.clock = clock;
-    }
-
-    /// The current time and the city's local day.
-    record Today(Instant now, CityDay city) {
-
-        LocalDate day() {
-            return city.day();
-        }
-
-        int second() {
-            return city.second(now);
-        }
-
-        /// Returns the seconds to add to a time on `other` to express it on today's clock. It is nonzero for night
-        /// shifts from yesterday.
-        int offset(LocalDate other) {
-            return other.isBefore(day()) ? -DAY_SECONDS : 0;
-        }
-    }
-
-    /// A crew's current position, load and remaining stops.
-    ///
-    /// @param day the day on which its shift starts
-    record CrewStatus(
-            Crew crew,
-            LocalDate day,
-            Coordinate at,
-            Coordinate plant,
-            List<Stop> live,
-            boolean driving,
-            Loaded loaded) {
-
-        /// Returns all places on the crew's remaining route, with its plant and depot.
-        Stream<Coordinate> places() {
-            return Stream.concat(
-                    Stream.of(at, plant, crew.depot()), live.stream().map(Stop::place));
-        }
     }
 
     /// The input of a plan. The problem's jobs and vehicles have the same order as `due` and `statuses`.
@@ -140,93 +65,43 @@ class BuildRoutingProblem {
             DayPlan current,
             Map<UUID, Stop> live) {}
 
-    Today today() {
-        return dayAt(clock.instant());
-    }
+    /// A problem without its travel times.
+    private record Draft(
+            List<Coordinate> places,
+            List<Job> jobs,
+            List<Vehicle> vehicles,
+            List<DayProblem.Capacity> capacities,
+            DayPlan current,
+            Map<UUID, Stop> live) {}
 
-    Today dayAt(Instant time) {
-        return new Today(time, CityDay.of(time, settings.zone()));
-    }
-
-    /// Returns the travel times between all of today's places, and requests those that are new today. The routing
-    /// engine may be slow, so the caller must hold no locks.
-    TravelTimeMatrix fetchTravelTimes() {
-        Today today = today();
-        KeptTimes known = kept;
-        TravelTimeMatrix matrix = (known.day().equals(today.day()) ? known.matrix() : TravelTimeMatrix.EMPTY)
-                .with(
-                        Stream.concat(
-                                        due(today).stream().map(DueJob::place),
-                                        crewStatuses(today).stream().flatMap(CrewStatus::places))
-                                .toList(),
-                        travelTimes);
-        if (matrix.isWorthKeeping()) {
-            kept = new KeptTimes(today.day(), matrix);
-        }
-        return matrix;
-    }
-
-    /// Returns the status of each crew on duty.
-    List<CrewStatus> crewStatuses(Today today) {
-        List<Crew> all = crews.listCrews();
-        Map<UUID, Coordinate> plants = crews.listPlants().stream().collect(Collectors.toMap(Plant::id, Plant::place));
-        return all.stream()
-                .flatMap(crew -> crewStatus(crew, Objects.requireNonNull(plants.get(crew.plantId())), today).stream())
+    /// Divides the day into regions. Their indexes are those of the two lists.
+    Regions.Division divide(List<CrewStatus> statuses, List<DueJob> due, Today today, int maxPlaces) {
+        Draft draft = draft(statuses, due, StraightLineTravelTimes.DEFAULTS, today);
+        List<Vehicle> empty = IntStream.range(0, statuses.size())
+                .mapToObj(vehicle ->
+                        draft.vehicles().get(vehicle).with(draft.capacities().get(vehicle)))
                 .toList();
-    }
-
-    /// Returns the crew's status for planning. Empty if its shift has ended, if it is too late in starting it, or on
-    /// its day off.
-    private Optional<CrewStatus> crewStatus(Crew crew, Coordinate plant, Today today) {
-        LocalDate day = crew.day(today.now(), settings.zone());
-        Crew.Shift shift = crews.shift(crew.id(), day);
-        long latestStartSecond = crew.shift().opensMinute() * 60L
-                + settings.collecting().lateBy().toSeconds();
-        boolean isAtWork = switch (shift) {
-            case STARTED -> true;
-            case ENDED -> false;
-            case NOT_STARTED ->
-                today.second() - today.offset(day) <= latestStartSecond && crew.worksOn(day, holidays.dates());
-        };
-        return isAtWork
-                ? Optional.of(new CrewStatus(
-                        crew,
-                        day,
-                        crews.findLastPlace(crew.id(), day).orElse(crew.depot()),
-                        plant,
-                        stops.listActive(crew.id(), day),
-                        shift == Crew.Shift.STARTED,
-                        crews.loaded(crew.id())))
-                : Optional.empty();
-    }
-
-    /// A due job with its recycling point or pickup.
-    private record DueJob(
-            CollectionJob job,
-            @Nullable RecyclingPoint point,
-            @Nullable Pickup pickup) {
-
-        Coordinate place() {
-            return point == null ? Objects.requireNonNull(pickup).place() : point.place();
-        }
-    }
-
-    private List<DueJob> due(Today today) {
-        List<CollectionJob> due = jobs.listDue(today.now(), today.city().ends());
-        Map<UUID, RecyclingPoint> pointsById = points.find(
-                due.stream().flatMap(job -> Stream.ofNullable(job.pointId())).toList());
-        Map<UUID, Pickup> pickupsById = pickups.find(
-                due.stream().flatMap(job -> Stream.ofNullable(job.pickupId())).toList());
-        return due.stream()
-                .map(job -> new DueJob(job, pointsById.get(job.pointId()), pickupsById.get(job.pickupId())))
-                .toList();
+        return Regions.divide(draft.places(), draft.jobs(), empty, draft.current(), maxPlaces);
     }
 
     /// Builds the problem for these crews. Jobs at places that the matrix lacks wait for the next plan.
-    PlanningInput build(List<CrewStatus> statuses, TravelTimeMatrix travelTimeMatrix, Today today) {
-        List<DueJob> due = due(today).stream()
-                .filter(dueJob -> travelTimeMatrix.contains(dueJob.place()))
-                .toList();
+    PlanningInput build(List<CrewStatus> statuses, List<DueJob> jobs, TravelTimeMatrix matrix, Today today) {
+        List<DueJob> due =
+                jobs.stream().filter(dueJob -> matrix.contains(dueJob.place())).toList();
+        Draft draft = draft(statuses, due, matrix, today);
+        var routing = new RoutingProblem(
+                        matrix.seconds(draft.places()), matrix.metres(draft.places()), draft.jobs(), draft.vehicles())
+                .withSecondsPerStop((int) settings.collecting().perStop().toSeconds());
+        return new PlanningInput(
+                due.stream().map(DueJob::job).toList(),
+                statuses,
+                new DayProblem(routing, draft.capacities(), (int)
+                        settings.collecting().unloading().toSeconds()),
+                draft.current(),
+                draft.live());
+    }
+
+    private Draft draft(List<CrewStatus> statuses, List<DueJob> due, TravelTimes travelTimes, Today today) {
         var materialBits =
                 new MaterialBits(statuses.stream().map(CrewStatus::crew).toList());
         List<Job> routingJobs = new ArrayList<>();
@@ -250,23 +125,20 @@ class BuildRoutingProblem {
         for (CrewStatus status : statuses) {
             status.live().forEach(stop -> live.put(stop.jobId(), stop));
             currentRoutes.add(
-                    currentRoute(status, vehicles.size(), indexByJobId, routingJobs, travelTimeMatrix, today.second()));
-            vehicles.add(vehicle(status, crewPlace, travelTimeMatrix, materialBits, today));
+                    currentRoute(status, vehicles.size(), indexByJobId, routingJobs, travelTimes, today.second()));
+            vehicles.add(vehicle(status, crewPlace, travelTimes, materialBits, today));
         }
-        var routing = new RoutingProblem(
-                        travelTimeMatrix.seconds(places), travelTimeMatrix.metres(places), routingJobs, vehicles)
-                .withSecondsPerStop((int) settings.collecting().perStop().toSeconds());
         List<DayProblem.Capacity> capacities = statuses.stream()
                 .map(status -> new DayProblem.Capacity(
                         Math.clamp(status.crew().maxKilograms() * 1000L, 0, Integer.MAX_VALUE),
                         status.crew().maxLitres()))
                 .toList();
         indexByJobId.keySet().removeAll(live.keySet());
-        return new PlanningInput(
-                due.stream().map(DueJob::job).toList(),
-                statuses,
-                new DayProblem(routing, capacities, (int)
-                        settings.collecting().unloading().toSeconds()),
+        return new Draft(
+                places,
+                routingJobs,
+                vehicles,
+                capacities,
                 new DayPlan(new Plan(currentRoutes, List.of(), 0), laterLoads(statuses, indexByJobId)),
                 live);
     }
@@ -278,14 +150,16 @@ class BuildRoutingProblem {
 
     /// Returns the loads that the latest plan put after the current routes, as far as their jobs still wait.
     private List<Plan.Route> laterLoads(List<CrewStatus> statuses, Map<UUID, Integer> indexByWaitingJobId) {
-        List<LaterLoads.LaterJob> stored = indexByWaitingJobId.isEmpty() ? List.of() : laterLoads.list();
+        Map<UUID, List<LaterLoads.LaterJob>> stored = indexByWaitingJobId.isEmpty()
+                ? Map.of()
+                : laterLoads.list().stream().collect(Collectors.groupingBy(LaterLoads.LaterJob::crewId));
         List<Plan.Route> later = new ArrayList<>();
         for (int vehicle = 0; vehicle < statuses.size(); vehicle++) {
             Map<Integer, List<Integer>> jobsByLoad = new TreeMap<>();
-            for (LaterLoads.LaterJob job : stored) {
+            for (LaterLoads.LaterJob job :
+                    stored.getOrDefault(statuses.get(vehicle).crew().id(), List.of())) {
                 Integer index = indexByWaitingJobId.get(job.jobId());
-                if (index != null
-                        && job.crewId().equals(statuses.get(vehicle).crew().id())) {
+                if (index != null) {
                     jobsByLoad
                             .computeIfAbsent(job.load(), _ -> new ArrayList<>())
                             .add(index);
@@ -303,12 +177,12 @@ class BuildRoutingProblem {
     private Vehicle vehicle(
             CrewStatus status,
             ToIntFunction<Coordinate> place,
-            TravelTimeMatrix travelTimeMatrix,
+            TravelTimes travelTimes,
             MaterialBits materialBits,
             Today today) {
         Crew crew = status.crew();
         int offset = today.offset(status.day());
-        long secondsToReturn = travelTimeMatrix
+        long secondsToReturn = travelTimes
                         .between(status.plant(), crew.depot(), Mode.DRIVING)
                         .duration()
                         .toSeconds()
@@ -339,7 +213,7 @@ class BuildRoutingProblem {
             int vehicle,
             Map<UUID, Integer> indexByJobId,
             List<Job> routingJobs,
-            TravelTimeMatrix travelTimeMatrix,
+            TravelTimes travelTimes,
             int second) {
         List<Integer> remaining = new ArrayList<>();
         int fixed = 0;
@@ -351,7 +225,7 @@ class BuildRoutingProblem {
             boolean isFixed = remaining.isEmpty()
                     && (stop.state() == Stop.State.ARRIVED
                             || (status.driving()
-                                    && !isTooSoon(status, stop, routingJobs.get(index), travelTimeMatrix, second)));
+                                    && !isTooSoon(status, stop, routingJobs.get(index), travelTimes, second)));
             remaining.add(index);
             if (!isFixed) {
                 continue;
@@ -373,9 +247,9 @@ class BuildRoutingProblem {
         return new Plan.Route(vehicle, remaining, fixed);
     }
 
-    private boolean isTooSoon(CrewStatus status, Stop stop, Job job, TravelTimeMatrix travelTimeMatrix, int second) {
+    private boolean isTooSoon(CrewStatus status, Stop stop, Job job, TravelTimes travelTimes, int second) {
         long arrival = second
-                + travelTimeMatrix
+                + travelTimes
                         .between(status.at(), stop.place(), Mode.DRIVING)
                         .duration()
                         .toSeconds();

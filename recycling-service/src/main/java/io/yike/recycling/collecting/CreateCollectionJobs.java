@@ -71,7 +71,7 @@ public class CreateCollectionJobs {
     public void run() {
         jobs.lockJobCreation();
         Instant now = clock.instant();
-        readings.of(newCauses.listToForecast(now, now, MAX_FORECASTS_PER_RUN))
+        readings.of(newCauses.listToForecast(now, MAX_FORECASTS_PER_RUN))
                 .forEach((binId, state) -> newCauses.saveForecast(
                         binId,
                         now,
@@ -104,12 +104,5 @@ public class CreateCollectionJobs {
         Fleet fleet = new Fleet(crews.listCrews(), materials.list(), holidays.dates());
         calendars.update(fleet, now);
         return binJobs.update(fleet, now);
-    }
-
-    /// Whether the passing of time alone gives [#run] a bin to handle between now and then.
-    public boolean hasWorkBy(Instant then) {
-        Instant now = clock.instant();
-        return !newCauses.listToForecast(now, then, 1).isEmpty()
-                || !newCauses.list(now, then).isEmpty();
     }
 }

@@ -76,17 +76,18 @@ public class CrewCoverage implements PickupCoverage {
         List<Crew> others = crews.listCrews().stream()
                 .filter(other -> !other.id().equals(crew.id()))
                 .toList();
+        Set<LocalDate> daysOff = holidays.dates();
         return pickups.listAwaitingCrew().stream()
-                .filter(pickup -> serves(List.of(crew), pickup) && !serves(others, pickup))
+                .filter(pickup -> serves(List.of(crew), pickup, daysOff) && !serves(others, pickup, daysOff))
                 .toList();
     }
 
-    private boolean serves(List<Crew> candidates, Pickup pickup) {
+    private boolean serves(List<Crew> candidates, Pickup pickup, Set<LocalDate> daysOff) {
         return refusal(
                         candidates,
                         PickupNeeds.of(pickup),
                         crew -> pickup.state() instanceof PickupState.Missed
-                                || crew.worksDuring(pickup.start(), pickup.end(), settings.zone(), holidays.dates()))
+                                || crew.worksDuring(pickup.start(), pickup.end(), settings.zone(), daysOff))
                 .isEmpty();
     }
 

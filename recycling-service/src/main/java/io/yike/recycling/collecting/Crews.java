@@ -1,5 +1,6 @@
 package io.yike.recycling.collecting;
 
+import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.domain.Crew;
@@ -19,11 +20,13 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -41,6 +44,9 @@ public class Crews implements KnownHolders {
             state = 'finished' AND outcome IN ('collected', 'partly') AND unloading_id IS NULL
             AND (carried_by = :crewId OR (crew_id = :crewId AND carried_by IS NULL))
             """;
+
+    /// SQL for a table `c` of crews' ids, each with the day of its shift. [#crewDays] has its parameters.
+    static final String CREW_DAYS = "unnest(:crewIds::uuid[], :days::date[]) AS c (id, day)";
 
     private final JdbcClient jdbc;
 
@@ -134,7 +140,12 @@ public class Crews implements KnownHolders {
 
     /// Locks all crews in id order until the transaction ends, which blocks their reports.
     public void lockAll() {
-        jdbc.sql("SELECT FROM crew ORDER BY crew_id FOR NO KEY UPDATE")
+        lockAllExcept(Set.of());
+    }
+
+    void lockAllExcept(Set<UUID> crewIds) {
+        jdbc.sql("SELECT FROM crew WHERE crew_id <> ALL (:ids) ORDER BY crew_id FOR NO KEY UPDATE")
+                .param("ids", crewIds.toArray(UUID[]::new))
                 .query((_, _) -> true)
                 .list();
     }
@@ -147,13 +158,44 @@ public class Crews implements KnownHolders {
                 .list();
     }
 
+    static Map<String, Object> crewDays(Map<UUID, LocalDate> dayByCrewId) {
+        return Map.of(
+                "crewIds", dayByCrewId.keySet().toArray(UUID[]::new),
+                "days", ManyRows.column(dayByCrewId.values(), day -> day));
+    }
+
+    /// A crew's shift on one day.
+    ///
+    /// @param suspendedFor why the crew was taken off the road, if it was
+    public record ShiftState(Crew.Shift shift, @Nullable String suspendedFor) {}
+
     public Crew.Shift shift(UUID crewId, LocalDate day) {
-        return jdbc.sql("SELECT ended_at FROM crew_shift WHERE crew_id = :id AND day = :day")
-                .param("id", crewId)
-                .param("day", day)
-                .query(Row.to(row -> row.findInstant("ended_at").isPresent() ? Crew.Shift.ENDED : Crew.Shift.STARTED))
-                .optional()
-                .orElse(Crew.Shift.NOT_STARTED);
+        return Objects.requireNonNull(shifts(Map.of(crewId, day)).get(crewId)).shift();
+    }
+
+    /// Returns the shift of each of these crews.
+    public Map<UUID, ShiftState> shifts(Map<UUID, LocalDate> dayByCrewId) {
+        return byCrew(
+                "SELECT * FROM " + CREW_DAYS + " LEFT JOIN crew_shift w ON w.crew_id = c.id AND w.day = c.day",
+                crewDays(dayByCrewId),
+                row -> new ShiftState(
+                        row.findInstant("ended_at").isPresent()
+                                ? Crew.Shift.ENDED
+                                : row.findInstant("started_at").isPresent()
+                                        ? Crew.Shift.STARTED
+                                        : Crew.Shift.NOT_STARTED,
+                        row.findText("suspended_for").orElse(null)));
+    }
+
+    /// Runs a query that returns at most one row for each crew, whose id is in the column `id`.
+    private <T> Map<UUID, T> byCrew(String sql, Map<String, Object> parameters, Row.Mapping<T> value) {
+        return jdbc
+                .sql(sql)
+                .params(parameters)
+                .query(Row.to(row -> Map.entry(row.uuid("id"), value.map(row))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     public void startShift(UUID crewId, LocalDate day, Instant at) {
@@ -226,11 +268,18 @@ public class Crews implements KnownHolders {
 
     /// Returns the load that the crew has collected since its last unloading.
     public Loaded loaded(UUID crewId) {
-        return jdbc.sql("SELECT coalesce(sum(grams), 0)::bigint AS grams, coalesce(sum(litres), 0)::bigint AS litres"
-                        + " FROM stop WHERE " + ABOARD)
-                .param("crewId", crewId)
-                .query(Row.to(row -> new Loaded(row.number("grams"), row.number("litres"))))
-                .single();
+        return Objects.requireNonNull(loaded(Set.of(crewId)).get(crewId));
+    }
+
+    Map<UUID, Loaded> loaded(Set<UUID> crewIds) {
+        return byCrew(
+                """
+                SELECT * FROM unnest(:ids::uuid[]) AS c (id), LATERAL (
+                    SELECT coalesce(sum(grams), 0)::bigint AS grams, coalesce(sum(litres), 0)::bigint AS litres
+                    FROM stop WHERE %s) AS aboard
+                """.formatted(ABOARD.replace(":crewId", "c.id")),
+                Map.of("ids", crewIds.toArray(UUID[]::new)),
+                row -> new Loaded(row.number("grams"), row.number("litres")));
     }
 
     /// Returns how much more the crew's vehicle can carry.
@@ -273,20 +322,23 @@ public class Crews implements KnownHolders {
 
     /// Returns the crew's latest location in that day's shift: a finished stop or its plant.
     public Optional<Coordinate> findLastPlace(UUID crewId, LocalDate day) {
-        return jdbc.sql("""
-                SELECT latitude, longitude FROM (
+        return Optional.ofNullable(findLastPlaces(Map.of(crewId, day)).get(crewId));
+    }
+
+    Map<UUID, Coordinate> findLastPlaces(Map<UUID, LocalDate> dayByCrewId) {
+        return byCrew(
+                """
+                SELECT * FROM %s, LATERAL (
                     SELECT finished_at AS at, latitude, longitude FROM stop_seen
-                    WHERE crew_id = :id AND day = :day AND state = 'finished'
+                    WHERE crew_id = c.id AND day = c.day AND state = 'finished'
                     UNION ALL
                     SELECT u.at, p.latitude, p.longitude FROM unloading u JOIN plant p USING (plant_id)
-                    WHERE u.crew_id = :id
-                      AND u.at >= (SELECT started_at FROM crew_shift WHERE crew_id = :id AND day = :day)
-                ) AS visited ORDER BY at DESC LIMIT 1
-                """)
-                .param("id", crewId)
-                .param("day", day)
-                .query(Row.to(row -> new Coordinate(row.real("latitude"), row.real("longitude"))))
-                .optional();
+                    WHERE u.crew_id = c.id
+                      AND u.at >= (SELECT started_at FROM crew_shift WHERE crew_id = c.id AND day = c.day)
+                    ORDER BY at DESC LIMIT 1) AS visited
+                """.formatted(CREW_DAYS),
+                crewDays(dayByCrewId),
+                row -> new Coordinate(row.real("latitude"), row.real("longitude")));
     }
 
     public void add(Plant plant) {

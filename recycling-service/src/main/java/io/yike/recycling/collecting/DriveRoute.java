@@ -261,7 +261,7 @@ public class DriveRoute {
 
     /// Ends the job. If the report came late, another crew may have been assigned to it, and loses that stop.
     private void endJob(Stop stop, JobState state, Instant at) {
-        jobs.end(stop.jobId(), state, at);
+        jobs.end(List.of(stop.jobId()), state, at);
         if (stop.state() == Stop.State.DROPPED) {
             routeChanges.publish(stops.dropOtherStopsOfJob(stop), clock.instant());
         }

@@ -1,5 +1,8 @@
 package io.yike.recycling.collecting;
 
+import static io.yike.kit.jdbc.ManyRows.column;
+
+import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.domain.BinCalendar;
@@ -113,39 +116,54 @@ public class JobBins {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Creates a job without bins.
-    void addJob(UUID jobId, UUID pointId, int urgency, Instant now) {
+    /// A bin in a job.
+    record JobBin(UUID jobId, UUID binId, Set<Cause> causes) {}
+
+    /// Creates jobs without bins.
+    void addJobs(Map<UUID, UUID> pointIdByJobId, int urgency, Instant now) {
+        ManyRows.expect(jdbc, pointIdByJobId.size());
         jdbc.sql("""
                 INSERT INTO recycling_job (job_id, point_id, state, urgency, raised_at, not_before)
-                VALUES (:id, :pointId, 'open', :urgency, :now, :now)
+                SELECT *, 'open', :urgency, :now, :now FROM unnest(:ids::uuid[], :pointIds::uuid[])
                 """)
-                .param("id", jobId)
-                .param("pointId", pointId)
+                .param("ids", pointIdByJobId.keySet().toArray(UUID[]::new))
+                .param("pointIds", pointIdByJobId.values().toArray(UUID[]::new))
                 .param("urgency", urgency)
                 .param("now", Row.utc(now))
                 .update();
     }
 
-    /// Adds a bin to a job, or replaces its causes. Without any, it keeps showing its last one.
-    void put(UUID jobId, UUID binId, Set<Cause> causes) {
+    /// Adds bins to jobs, or replaces their causes. A bin without any keeps showing its last one.
+    void put(Collection<JobBin> bins) {
+        ManyRows.expect(jdbc, bins.size());
         jdbc.sql("""
                 INSERT INTO collection_job_bin AS known (job_id, bin_id, main_cause, causes)
-                VALUES (:jobId, :binId, coalesce((:causes::text[])[1], 'requested'), :causes)
+                SELECT job_id, bin_id, coalesce(causes[1], 'requested'), causes
+                FROM unnest(:jobIds::uuid[], :binIds::uuid[], :causes::text[]) AS new (job_id, bin_id, joined),
+                    string_to_array(joined, ',') AS causes
                 ON CONFLICT (job_id, bin_id) DO UPDATE SET
                     causes = excluded.causes, main_cause = coalesce(excluded.causes[1], known.main_cause)
                 """)
-                .param("jobId", jobId)
-                .param("binId", binId)
+                .param("jobIds", column(bins, JobBin::jobId))
+                .param("binIds", column(bins, JobBin::binId))
                 .param(
                         "causes",
-                        causes.stream().sorted().map(WireValues::wireValue).toArray(String[]::new))
+                        column(
+                                bins,
+                                bin -> bin.causes().stream()
+                                        .sorted()
+                                        .map(WireValues::wireValue)
+                                        .collect(Collectors.joining(","))))
                 .update();
     }
 
-    void remove(UUID jobId, UUID binId) {
-        jdbc.sql("DELETE FROM collection_job_bin WHERE job_id = :jobId AND bin_id = :binId")
-                .param("jobId", jobId)
-                .param("binId", binId)
+    void remove(List<JobBin> bins) {
+        jdbc.sql("""
+                DELETE FROM collection_job_bin
+                WHERE (job_id, bin_id) IN (SELECT * FROM unnest(:jobIds::uuid[], :binIds::uuid[]))
+                """)
+                .param("jobIds", column(bins, JobBin::jobId))
+                .param("binIds", column(bins, JobBin::binId))
                 .update();
     }
 
@@ -164,11 +182,14 @@ public class JobBins {
         }
     }
 
-    /// Has the planner consider a job again, with this urgency.
-    void reconsider(UUID jobId, int urgency) {
-        jdbc.sql("UPDATE recycling_job SET urgency = :urgency, considered_at = NULL WHERE job_id = :id")
-                .param("urgency", urgency)
-                .param("id", jobId)
+    /// Has the planner consider jobs again, each with an urgency.
+    void reconsider(Map<UUID, Integer> urgencyByJobId) {
+        jdbc.sql("""
+                UPDATE recycling_job j SET urgency = new.urgency, considered_at = NULL
+                FROM unnest(:ids::uuid[], :urgencies::int[]) AS new (job_id, urgency) WHERE j.job_id = new.job_id
+                """)
+                .param("ids", urgencyByJobId.keySet().toArray(UUID[]::new))
+                .param("urgencies", urgencyByJobId.values().toArray(Integer[]::new))
                 .update();
     }
 

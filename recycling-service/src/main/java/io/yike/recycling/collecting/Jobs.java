@@ -1,5 +1,6 @@
 package io.yike.recycling.collecting;
 
+import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.wire.WireValues;
@@ -20,7 +21,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -172,8 +175,11 @@ public class Jobs {
 
     /// Lists the open jobs that may be attempted now, most urgent first. A pickup's slot must start today, or during a
     /// shift that runs past midnight.
-    public List<CollectionJob> listDue(Instant now, Instant endOfDay) {
-        return withLoads(jdbc.sql("""
+    ///
+    /// @param isWanted selects jobs by id, before their loads are read
+    public List<CollectionJob> listDue(Instant now, Instant endOfDay, Predicate<UUID> isWanted) {
+        return withLoads(jdbc
+                .sql("""
                 SELECT j.* FROM recycling_job j LEFT JOIN pickup p USING (pickup_id) LEFT JOIN pickup_slot s USING (slot_id)
                 WHERE j.state = 'open' AND j.not_before <= :now
                   AND (s.slot_id IS NULL OR s.starts_at < :endOfDay + (SELECT make_interval(mins => greatest(max(shift_end) - 1440, 0)) FROM crew))
@@ -182,33 +188,35 @@ public class Jobs {
                 .param("now", Row.utc(now))
                 .param("endOfDay", Row.utc(endOfDay))
                 .query(Row.to(Jobs::job))
-                .list());
+                .list()
+                .stream()
+                .filter(job -> isWanted.test(job.id()))
+                .toList());
     }
 
-    /// Whether a new plan is needed: some due job is on no current route of a crew that is on duty or still expected,
-    /// and has not been considered since `consideredBefore`.
+    /// Returns the jobs that need a new plan: they are due, are on no current route of a crew that is on duty or still
+    /// expected, and have not been considered since `consideredBefore`.
     ///
     /// @param second the current second of the day
-    public boolean hasUnplanned(Instant now, Instant endOfDay, LocalDate day, int second, Instant consideredBefore) {
+    public Set<UUID> listToPlan(Instant now, Instant endOfDay, LocalDate day, int second, Instant consideredBefore) {
         return jdbc.sql("""
-                SELECT EXISTS (
-                    SELECT FROM recycling_job j
-                        LEFT JOIN pickup p USING (pickup_id) LEFT JOIN pickup_slot s USING (slot_id)
-                    WHERE j.state = 'open' AND j.not_before <= :now
-                      AND (s.slot_id IS NULL OR s.starts_at < :endOfDay + (SELECT make_interval(mins => greatest(max(shift_end) - 1440, 0)) FROM crew))
-                      AND (j.considered_at IS NULL OR j.considered_at < :before OR j.unplanned IS NULL)
-                      AND NOT EXISTS (
-                          SELECT FROM stop t
-                              JOIN crew c USING (crew_id)
-                              LEFT JOIN crew_shift w ON w.crew_id = t.crew_id AND w.day = t.day
-                          WHERE t.job_id = j.job_id
-                            AND (t.state = 'arrived'
-                                 OR (t.state = 'planned' AND w.ended_at IS NULL
-                                     AND (t.day = :day
-                                          OR (t.day = :day - 1 AND (c.shift_end + c.shift_start - 1440) * 30 > :second
-                                              AND c.shift_end > 1440))
-                                     AND (w.started_at IS NOT NULL
-                                          OR c.shift_start * 60 + :lateBy >= :second + (:day - t.day) * 86400)))))
+                SELECT j.job_id FROM recycling_job j
+                    LEFT JOIN pickup p USING (pickup_id) LEFT JOIN pickup_slot s USING (slot_id)
+                WHERE j.state = 'open' AND j.not_before <= :now
+                  AND (s.slot_id IS NULL OR s.starts_at < :endOfDay + (SELECT make_interval(mins => greatest(max(shift_end) - 1440, 0)) FROM crew))
+                  AND (j.considered_at IS NULL OR j.considered_at < :before OR j.unplanned IS NULL)
+                  AND NOT EXISTS (
+                      SELECT FROM stop t
+                          JOIN crew c USING (crew_id)
+                          LEFT JOIN crew_shift w ON w.crew_id = t.crew_id AND w.day = t.day
+                      WHERE t.job_id = j.job_id
+                        AND (t.state = 'arrived'
+                             OR (t.state = 'planned' AND w.ended_at IS NULL
+                                 AND (t.day = :day
+                                      OR (t.day = :day - 1 AND (c.shift_end + c.shift_start - 1440) * 30 > :second
+                                          AND c.shift_end > 1440))
+                                 AND (w.started_at IS NOT NULL
+                                      OR c.shift_start * 60 + :lateBy >= :second + (:day - t.day) * 86400))))
                 """)
                 .param("now", Row.utc(now))
                 .param("endOfDay", Row.utc(endOfDay))
@@ -216,12 +224,13 @@ public class Jobs {
                 .param("day", day)
                 .param("lateBy", settings.collecting().lateBy().toSeconds())
                 .param("second", second)
-                .query(Boolean.class)
-                .single();
+                .query(Row.to(row -> row.uuid("job_id")))
+                .set();
     }
 
     /// Stores why each job is unplanned; an empty reason means that it is on a route.
     void saveUnplannedReasons(Map<UUID, Optional<Unplanned>> reasonByJobId, Instant at) {
+        ManyRows.expect(jdbc, reasonByJobId.size());
         jdbc.sql("""
                 UPDATE recycling_job j SET unplanned = c.why, considered_at = :at
                 FROM unnest(:ids::uuid[], :whys::text[]) AS c (job_id, why) WHERE c.job_id = j.job_id
@@ -247,13 +256,13 @@ public class Jobs {
                 """).update();
     }
 
-    /// Ends a point's job. That includes a withdrawn one, whose crew came all the same.
-    public void end(UUID jobId, JobState state, Instant at) {
+    /// Ends points' jobs. That includes a withdrawn one, whose crew came all the same.
+    public void end(List<UUID> jobIds, JobState state, Instant at) {
         jdbc.sql(
-                        "UPDATE recycling_job SET state = :state, ended_at = :at WHERE job_id = :id AND state IN ('open', 'void')")
+                        "UPDATE recycling_job SET state = :state, ended_at = :at WHERE job_id = ANY (:ids) AND state IN ('open', 'void')")
                 .param("state", WireValues.wireValue(state))
                 .param("at", Row.utc(at))
-                .param("id", jobId)
+                .param("ids", jobIds.toArray(UUID[]::new))
                 .update();
     }
 

@@ -1,8 +1,10 @@
 package io.yike.recycling.collecting;
 
+import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -29,8 +31,13 @@ class LaterLoads {
                 .list();
     }
 
-    void replace(List<LaterJob> jobs) {
-        jdbc.sql("DELETE FROM later_job").update();
+    /// Replaces all later jobs, except those of these crews.
+    void replace(List<LaterJob> jobs, Set<UUID> keptCrewIds) {
+        ManyRows.expect(jdbc, jobs.size());
+        jdbc.sql("DELETE FROM later_job WHERE crew_id <> ALL (:kept) OR job_id IN (SELECT unnest(:jobIds::uuid[]))")
+                .param("kept", keptCrewIds.toArray(UUID[]::new))
+                .param("jobIds", jobs.stream().map(LaterJob::jobId).toArray(UUID[]::new))
+                .update();
         if (jobs.isEmpty()) {
             return;
         }

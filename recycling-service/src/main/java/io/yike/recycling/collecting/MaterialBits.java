@@ -2,6 +2,7 @@ package io.yike.recycling.collecting;
 
 import io.yike.recycling.collecting.domain.CollectionJob;
 import io.yike.recycling.collecting.domain.Crew;
+import io.yike.recycling.points.domain.CityMaterial;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ final class MaterialBits {
 
     private final List<Crew> crews;
     private final Map<Set<UUID>, Integer> bitByTakers = new HashMap<>();
+    private final Map<CityMaterial, Integer> bitByMaterial = new HashMap<>();
 
     MaterialBits(List<Crew> crews) {
         this.crews = crews;
@@ -29,14 +31,18 @@ final class MaterialBits {
     int of(CollectionJob job) {
         int bits = 0;
         for (CollectionJob.Load load : job.loads()) {
-            Set<UUID> takers = crews.stream()
-                    .filter(crew -> crew.takes(load.cityMaterial()))
-                    .map(Crew::id)
-                    .collect(Collectors.toSet());
-            int next = Math.min(FIRST + bitByTakers.size(), NO_CREW);
-            bits |= 1 << bitByTakers.computeIfAbsent(takers, _ -> next);
+            bits |= 1 << bitByMaterial.computeIfAbsent(load.cityMaterial(), this::bit);
         }
         return bits;
+    }
+
+    private int bit(CityMaterial material) {
+        Set<UUID> takers = crews.stream()
+                .filter(crew -> crew.takes(material))
+                .map(Crew::id)
+                .collect(Collectors.toSet());
+        int next = Math.min(FIRST + bitByTakers.size(), NO_CREW);
+        return bitByTakers.computeIfAbsent(takers, _ -> next);
     }
 
     /// Returns the bits of the materials that the crew takes, among those of the jobs that were passed before.

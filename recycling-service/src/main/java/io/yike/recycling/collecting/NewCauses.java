@@ -46,21 +46,22 @@ class NewCauses {
 
     record NewCause(UUID binId, Cause cause) {}
 
-    /// Lists the filling bins whose forecast is missing, or outdated at `then`, the oldest first.
-    List<UUID> listToForecast(Instant now, Instant then, int limit) {
+    /// Lists the filling bins whose forecast is missing or outdated, the oldest first.
+    List<UUID> listToForecast(Instant now, int limit) {
         return filling("""
                 SELECT bin_id FROM (%s) AS filling
                 WHERE fill_percent < :full AND (computed_at IS NULL OR computed_at < :forecastSince)
                 ORDER BY computed_at NULLS FIRST, bin_id LIMIT :limit
-                """.formatted(FILLING), now, then)
+                """.formatted(FILLING), now)
                 .param("limit", limit)
                 .query(Row.to(row -> row.uuid("bin_id")))
                 .list();
     }
 
-    /// Lists the causes that exist at `then`, by the readings that are current now. A silent sensor sends a crew once
-    /// a day, unless its bin has a schedule. A calendar that has not counted the last visit yet gives no cause.
-    List<NewCause> list(Instant now, Instant then) {
+    /// Lists the causes. A silent sensor sends a crew once a day, unless its bin has a schedule. A calendar that has
+    /// not
+    /// counted the last visit yet gives no cause.
+    List<NewCause> list(Instant now) {
         var collecting = settings.collecting();
         return filling("""
                 WITH open AS MATERIALIZED (
@@ -77,24 +78,23 @@ class NewCauses {
                       AND NOT EXISTS (
                           SELECT FROM collection_job_bin b JOIN recycling_job j USING (job_id)
                           WHERE b.bin_id = a.bin_id
-                            AND (j.state = 'open' OR (j.state <> 'void' AND j.ended_at > :then::timestamptz - interval '1 day')))
+                            AND (j.state = 'open' OR (j.state <> 'void' AND j.ended_at > :now::timestamptz - interval '1 day')))
                     UNION ALL
                     SELECT bin_id, 'scheduled' FROM bin_calendar JOIN recycling_bin USING (bin_id)
                     WHERE next_visit <= :day AND counted_at IS NOT DISTINCT FROM greatest(emptied_at, refused_at)
                 ) AS found
                 WHERE NOT EXISTS (SELECT FROM open WHERE open.bin_id = found.bin_id AND open.cause = found.cause)
                 ORDER BY bin_id
-                """.formatted(FILLING), now, then)
-                .param("soon", Row.utc(then.plus(collecting.lookAhead())))
-                .param("silentSince", Row.utc(then.minus(collecting.visitSilentAfter())))
-                .param("then", Row.utc(then))
-                .param("day", LocalDate.ofInstant(then, settings.zone()))
+                """.formatted(FILLING), now)
+                .param("soon", Row.utc(now.plus(collecting.lookAhead())))
+                .param("silentSince", Row.utc(now.minus(collecting.visitSilentAfter())))
+                .param("day", LocalDate.ofInstant(now, settings.zone()))
                 .query(Row.to(
                         row -> new NewCause(row.uuid("bin_id"), WireValues.constant(Cause.class, row.text("cause")))))
                 .list();
     }
 
-    private JdbcClient.StatementSpec filling(String sql, Instant now, Instant then) {
+    private JdbcClient.StatementSpec filling(String sql, Instant now) {
         return jdbc.sql(sql)
                 .param(
                         "filling",
@@ -104,7 +104,7 @@ class NewCauses {
                 .param("full", settings.collecting().full())
                 .param("now", Row.utc(now))
                 .param("staleAfter", settings.telemetry().staleAfter().toSeconds())
-                .param("forecastSince", Row.utc(then.minus(settings.collecting().forecastEvery())))
+                .param("forecastSince", Row.utc(now.minus(settings.collecting().forecastEvery())))
                 .param("refusedFor", PAUSE_AFTER_REFUSAL.toSeconds());
     }
 

@@ -1,8 +1,11 @@
 package io.yike.recycling.collecting;
 
+import static io.yike.kit.jdbc.ManyRows.column;
+
 import io.yike.contracts.event.RecyclingStopFinished;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
+import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.domain.Stop;
@@ -16,11 +19,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -47,15 +51,22 @@ public class Stops {
 
     /// Returns the stop that the crew is at and its planned stops for that day, in route order.
     public List<Stop> listActive(UUID crewId, LocalDate day) {
-        return jdbc.sql("""
-                SELECT * FROM stop_seen
-                WHERE crew_id = :crewId AND (state = 'arrived' OR (state = 'planned' AND day = :day))
-                ORDER BY state, planned_at, position
-                """)
-                .param("crewId", crewId)
-                .param("day", day)
+        return listActive(Map.of(crewId, day)).getOrDefault(crewId, List.of());
+    }
+
+    /// Like [#listActive(UUID, LocalDate)], by crew. A crew without stops is omitted.
+    Map<UUID, List<Stop>> listActive(Map<UUID, LocalDate> dayByCrewId) {
+        return jdbc
+                .sql("""
+                        SELECT s.* FROM %s JOIN stop_seen s ON s.crew_id = c.id
+                            AND (state = 'arrived' OR (state = 'planned' AND s.day = c.day))
+                        ORDER BY state, planned_at, position
+                        """.formatted(Crews.CREW_DAYS))
+                .params(Crews.crewDays(dayByCrewId))
                 .query(Row.to(Stops::stop))
-                .list();
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(Stop::crewId));
     }
 
     /// Counts the open jobs that the latest plan expects the crew to do after unloading.
@@ -81,15 +92,17 @@ public class Stops {
         return findStop(stopId);
     }
 
-    /// Drops the planned stops of all crews, except those in `kept`.
+    /// Drops all planned stops, except these stops and those of these crews.
     ///
     /// @return the crews that lost a stop
-    public List<UUID> dropPlannedExcept(Collection<UUID> keptStopIds) {
+    List<UUID> dropPlannedExcept(Collection<UUID> keptStopIds, Collection<UUID> keptCrewIds) {
         return jdbc.sql("""
-                        UPDATE stop SET state = 'dropped' WHERE state = 'planned' AND stop_id <> ALL (:kept)
+                        UPDATE stop SET state = 'dropped'
+                        WHERE state = 'planned' AND crew_id <> ALL (:crews) AND stop_id NOT IN (SELECT unnest(:kept::uuid[]))
                         RETURNING crew_id
                         """)
                 .param("kept", keptStopIds.toArray(UUID[]::new))
+                .param("crews", keptCrewIds.toArray(UUID[]::new))
                 .query(Row.to(row -> row.uuid("crew_id")))
                 .list();
     }
@@ -223,6 +236,7 @@ public class Stops {
 
     /// Inserts new stops and updates planned ones. Skips jobs that have ended or are on another route.
     void put(List<Planned> stops) {
+        ManyRows.expect(jdbc, stops.size());
         jdbc.sql("""
                 INSERT INTO stop AS known (stop_id, job_id, crew_id, day, position, planned_at, state, grams, litres)
                 SELECT stop_id, job_id, crew_id, day, position, planned_at, 'planned', grams, litres
@@ -247,10 +261,6 @@ public class Stops {
                 .update();
     }
 
-    private static String[] column(List<Planned> stops, Function<Planned, Object> value) {
-        return stops.stream().map(value).map(Object::toString).toArray(String[]::new);
-    }
-
     /// Whether the job of a dropped stop still had to be done at that time. An offline crew may arrive at a stop that
     /// the plan has dropped. It may also empty bins whose job was withdrawn, and that load must be recorded.
     public boolean wasStillOpenAt(Stop dropped, Instant at) {
@@ -272,7 +282,7 @@ public class Stops {
     ///
     /// @return the other crews that lost a stop
     public List<UUID> dropOtherStopsOfJob(Stop stop) {
-        return dropPlannedOfJob(stop.jobId()).stream()
+        return dropPlannedOfJobs(List.of(stop.jobId())).stream()
                 .filter(crewId -> !crewId.equals(stop.crewId()))
                 .toList();
     }
@@ -344,12 +354,13 @@ public class Stops {
                         .set();
     }
 
-    /// Drops the planned stop of a job that has changed or ended.
+    /// Drops the planned stops of jobs that have changed or ended.
     ///
-    /// @return the crew that lost it, if any
-    List<UUID> dropPlannedOfJob(UUID jobId) {
-        return jdbc.sql("UPDATE stop SET state = 'dropped' WHERE job_id = :id AND state = 'planned' RETURNING crew_id")
-                .param("id", jobId)
+    /// @return the crews that lost one
+    List<UUID> dropPlannedOfJobs(List<UUID> jobIds) {
+        return jdbc.sql(
+                        "UPDATE stop SET state = 'dropped' WHERE job_id = ANY (:ids) AND state = 'planned' RETURNING crew_id")
+                .param("ids", jobIds.toArray(UUID[]::new))
                 .query(Row.to(row -> row.uuid("crew_id")))
                 .list();
     }

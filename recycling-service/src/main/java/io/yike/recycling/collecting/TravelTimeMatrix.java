@@ -12,15 +12,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The travel times between a set of places. Code that holds locks reads them instead of calling the routing engine.
-public final class TravelTimeMatrix implements TravelTimes {
+final class TravelTimeMatrix implements TravelTimes {
 
     static final TravelTimeMatrix EMPTY = new TravelTimeMatrix(List.of());
 
     private static final LongComputation ROUTING = new LongComputation("travel-times");
+
+    /// An engine returns objects for each pair, so it is asked for about this many at a time.
+    private static final int PAIRS_PER_REQUEST = 250_000;
 
     private final List<Coordinate> places;
     private final Map<Coordinate, Integer> indexOf = new HashMap<>();
@@ -28,8 +32,7 @@ public final class TravelTimeMatrix implements TravelTimes {
     private final float[][] metres;
     private final boolean[][] isByRoad;
 
-    /// The pairs of different places that were fetched for this matrix: by road, less those that are estimates.
-    private long byRoadOverEstimated;
+    private boolean hasEstimatedBlock;
 
     private TravelTimeMatrix(List<Coordinate> places) {
         this.places = places;
@@ -39,29 +42,51 @@ public final class TravelTimeMatrix implements TravelTimes {
         isByRoad = new boolean[places.size()][places.size()];
     }
 
-    /// Returns a matrix that also has these places. It requests only the times that this one lacks.
+    /// Returns a matrix that has these places. It requests only the times that this one lacks, and then drops the other
+    /// places.
     TravelTimeMatrix with(Collection<Coordinate> wanted, TravelTimes engine) {
-        List<Coordinate> added =
-                wanted.stream().distinct().filter(place -> !contains(place)).toList();
+        Map<Boolean, List<Coordinate>> byIsKnown =
+                wanted.stream().distinct().collect(Collectors.partitioningBy(this::contains));
+        List<Coordinate> known = byIsKnown.getOrDefault(true, List.of());
+        List<Coordinate> added = byIsKnown.getOrDefault(false, List.of());
         if (added.isEmpty()) {
             return this;
         }
-        var larger = new TravelTimeMatrix(
-                Stream.concat(places.stream(), added.stream()).toList());
-        int known = places.size();
-        for (int from = 0; from < known; from++) {
-            System.arraycopy(millis[from], 0, larger.millis[from], 0, known);
-            System.arraycopy(metres[from], 0, larger.metres[from], 0, known);
-            System.arraycopy(isByRoad[from], 0, larger.isByRoad[from], 0, known);
+        var next = new TravelTimeMatrix(
+                Stream.concat(known.stream(), added.stream()).toList());
+        return ROUTING.run(() -> {
+            next.copy(this, known.stream().mapToInt(this::index).toArray());
+            next.fetch(known.size(), next.places.size(), 0, engine);
+            next.fetch(0, known.size(), known.size(), engine);
+            return next;
+        });
+    }
+
+    /// Fills the first rows and columns with those of another matrix at these indexes.
+    private void copy(TravelTimeMatrix other, int[] indexes) {
+        for (int from = 0; from < indexes.length; from++) {
+            for (int to = 0; to < indexes.length; to++) {
+                millis[from][to] = other.millis[indexes[from]][indexes[to]];
+                metres[from][to] = other.metres[indexes[from]][indexes[to]];
+                isByRoad[from][to] = other.isByRoad[indexes[from]][indexes[to]];
+            }
         }
-        larger.put(known, 0, ROUTING.run(() -> engine.table(added, larger.places, Mode.DRIVING)));
-        if (known > 0) {
-            larger.put(0, known, ROUTING.run(() -> engine.table(places, added, Mode.DRIVING)));
+    }
+
+    /// Fills the rows from `firstRow` to before `endRow`, from a column on.
+    private void fetch(int firstRow, int endRow, int firstColumn, TravelTimes engine) {
+        List<Coordinate> columns = places.subList(firstColumn, places.size());
+        int rows = Math.max(1, PAIRS_PER_REQUEST / columns.size());
+        for (int row = firstRow; row < endRow; row += rows) {
+            put(
+                    row,
+                    firstColumn,
+                    engine.table(places.subList(row, Math.min(row + rows, endRow)), columns, Mode.DRIVING));
         }
-        return larger;
     }
 
     private void put(int firstRow, int firstColumn, List<List<TravelTime>> table) {
+        int byRoadOverEstimated = 0;
         int from = firstRow;
         for (List<TravelTime> row : table) {
             int to = firstColumn;
@@ -74,12 +99,13 @@ public final class TravelTimeMatrix implements TravelTimes {
             }
             from++;
         }
+        hasEstimatedBlock |= byRoadOverEstimated <= 0;
     }
 
-    /// Whether most of the times that were added last are by road. Estimates are cheap to repeat, and may stand in for
-    /// a routing engine that is only unavailable for the moment.
+    /// Whether the engine answered each of the last requests mostly by road. Estimates are cheap to repeat, and may
+    /// stand in for a routing engine that is only unavailable for the moment.
     boolean isWorthKeeping() {
-        return byRoadOverEstimated > 0;
+        return !hasEstimatedBlock;
     }
 
     boolean contains(Coordinate place) {

@@ -2,6 +2,7 @@ package io.yike.recycling.collecting;
 
 import io.yike.kit.id.Ids;
 import io.yike.recycling.RecyclingSettings;
+import io.yike.recycling.collecting.JobBins.JobBin;
 import io.yike.recycling.collecting.domain.Cause;
 import io.yike.recycling.collecting.domain.CollectionJob;
 import io.yike.recycling.collecting.domain.Crew;
@@ -18,12 +19,15 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Puts due bins into jobs, and takes them out with their last cause. A job holds a point's due bins of one material,
@@ -64,25 +68,44 @@ class UpdateBinJobs {
         this.ids = ids;
     }
 
-    /// A change of one job, which is worked out before it is known whether the crews must be locked.
-    private interface Change {
-        List<UUID> apply();
+    /// The changes of jobs that have lost a cause, or whose urgency is outdated.
+    private static final class Review {
+        final List<UUID> withdrawn = new ArrayList<>();
+        final List<JobBin> removedBins = new ArrayList<>();
+        final List<JobBin> changedBins = new ArrayList<>();
+        final Map<UUID, Integer> urgencies = new HashMap<>();
+
+        boolean isEmpty() {
+            return withdrawn.isEmpty() && urgencies.isEmpty();
+        }
     }
+
+    /// Bins that leave a job for a new one.
+    private record Split(CollectionJob job, List<UUID> binIds) {}
 
     /// Most rounds change nothing. The others lock the crews, so that none reports meanwhile, and then look again.
     List<UUID> update(Fleet fleet, Instant now) {
         stuckSensors.update(now);
-        if (newCauses.list(now, now).isEmpty()
-                && reviews(fleet, now).isEmpty()
-                && splits(fleet, now).isEmpty()) {
-            return List.of();
+        if (newCauses.list(now).isEmpty()) {
+            List<JobBins.OpenJob> open = jobBins.listOpen(now);
+            if (review(open, fleet, now).isEmpty() && splits(open, fleet, now).isEmpty()) {
+                return List.of();
+            }
         }
         crews.lockAll();
-        List<UUID> changedCrews = add(newCauses.list(now, now), now);
+        List<UUID> changedCrews = new ArrayList<>(add(newCauses.list(now), now));
         // The reading that has just raised a job may be the first after an emptying.
         stuckSensors.update(now);
-        reviews(fleet, now).forEach(change -> changedCrews.addAll(change.apply()));
-        splits(fleet, now).forEach(change -> changedCrews.addAll(change.apply()));
+        List<JobBins.OpenJob> open = jobBins.listOpen(now);
+        Review review = review(open, fleet, now);
+        if (!review.isEmpty()) {
+            changedCrews.addAll(apply(review, now));
+            open = jobBins.listOpen(now);
+        }
+        for (Split split : splits(open, fleet, now)) {
+            jobBins.split(split.job().id(), ids.next(), split.binIds());
+            jobBins.reconsider(Map.of(split.job().id(), split.job().urgency()));
+        }
         return changedCrews;
     }
 
@@ -99,12 +122,12 @@ class UpdateBinJobs {
         findJob(binId, now)
                 .ifPresent(job -> job.bins().stream()
                         .filter(bin -> bin.binId().equals(binId))
-                        .forEach(bin -> jobBins.put(
+                        .forEach(bin -> jobBins.put(List.of(new JobBin(
                                 job.id(),
                                 binId,
                                 bin.causes().stream()
                                         .filter(cause -> cause != Cause.REQUESTED)
-                                        .collect(Collectors.toSet()))));
+                                        .collect(Collectors.toSet()))))));
     }
 
     private Optional<JobBins.OpenJob> findJob(UUID binId, Instant now) {
@@ -128,95 +151,89 @@ class UpdateBinJobs {
                 }
             }
         }
-        List<UUID> changedCrews = new ArrayList<>();
+        Map<UUID, Bin> bins =
+                points.findBins(found.stream().map(NewCauses.NewCause::binId).toList());
+        Map<UUID, UUID> pointIdByNewJobId = new LinkedHashMap<>();
+        List<UUID> grownJobs = new ArrayList<>();
+        Map<UUID, JobBin> changedBins = new LinkedHashMap<>();
         for (NewCauses.NewCause each : found) {
             UUID jobId = jobByBin.get(each.binId());
             if (jobId == null) {
-                Bin bin = points.getBin(each.binId());
+                Bin bin = Objects.requireNonNull(bins.get(each.binId()));
                 var key = new PointMaterial(bin.pointId(), bin.cityMaterial().code());
                 jobId = joinable.get(key);
                 if (jobId == null) {
                     jobId = ids.next();
-                    jobBins.addJob(jobId, bin.pointId(), DueBin.scheduledUrgency(0), now);
+                    pointIdByNewJobId.put(jobId, bin.pointId());
                     joinable.put(key, jobId);
                 } else {
-                    changedCrews.addAll(stops.dropPlannedOfJob(jobId));
+                    grownJobs.add(jobId);
                 }
                 jobByBin.put(each.binId(), jobId);
             }
             Set<Cause> causes = causesByBin.computeIfAbsent(each.binId(), _ -> new HashSet<>());
             causes.add(each.cause());
-            jobBins.put(jobId, each.binId(), causes);
+            changedBins.put(each.binId(), new JobBin(jobId, each.binId(), causes));
         }
-        return changedCrews;
+        jobBins.addJobs(pointIdByNewJobId, DueBin.scheduledUrgency(0), now);
+        jobBins.put(changedBins.values());
+        return stops.dropPlannedOfJobs(grownJobs);
     }
 
-    /// Returns a change for each job that has lost a cause, or whose urgency is outdated.
-    private List<Change> reviews(Fleet fleet, Instant now) {
+    private Review review(List<JobBins.OpenJob> open, Fleet fleet, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, settings.zone());
         Map<String, WorkingDays> workingDays = fleet.workingDaysByCode();
         WorkingDays ofNewMaterial = new WorkingDays(Set.of(), Set.of());
-        List<Change> changes = new ArrayList<>();
-        for (JobBins.OpenJob job : jobBins.listOpen(now)) {
-            Map<UUID, Set<Cause>> changed = new HashMap<>();
+        var review = new Review();
+        for (JobBins.OpenJob job : open) {
+            List<JobBin> changed = new ArrayList<>();
+            // It stays 0 if no bin has a cause left.
             int urgency = 0;
             for (DueBin bin : job.bins()) {
                 Set<Cause> remaining = bin.remainingCauses(settings.collecting().fillRules(), now, today);
                 if (!remaining.equals(bin.causes()) || (remaining.isEmpty() && !job.isUnderWay())) {
-                    changed.put(bin.binId(), remaining);
+                    changed.add(new JobBin(job.id(), bin.binId(), remaining));
                 }
                 for (Cause cause : remaining) {
                     WorkingDays working = workingDays.getOrDefault(bin.materialCode(), ofNewMaterial);
                     urgency = Math.max(urgency, bin.urgency(cause, now, today, working));
                 }
             }
-            int newUrgency = urgency;
-            if (!changed.isEmpty() || (urgency > 0 && urgency != job.urgency())) {
-                changes.add(() -> review(job, changed, newUrgency, now));
+            if (urgency == 0 && !job.isUnderWay()) {
+                review.withdrawn.add(job.id());
+            } else if (!changed.isEmpty() || (urgency > 0 && urgency != job.urgency())) {
+                changed.forEach(
+                        bin -> (bin.causes().isEmpty() && !job.isUnderWay() ? review.removedBins : review.changedBins)
+                                .add(bin));
+                review.urgencies.put(job.id(), urgency == 0 ? job.urgency() : urgency);
             }
         }
-        return changes;
+        return review;
     }
 
-    /// @param urgency 0 if no bin has a cause left
-    private List<UUID> review(JobBins.OpenJob job, Map<UUID, Set<Cause>> changed, int urgency, Instant now) {
-        if (urgency == 0 && !job.isUnderWay()) {
-            jobs.end(job.id(), JobState.VOID, now);
-            return stops.dropPlannedOfJob(job.id());
-        }
-        boolean shrinks = !job.isUnderWay() && changed.containsValue(Set.<Cause>of());
-        changed.forEach((binId, causes) -> {
-            if (causes.isEmpty() && shrinks) {
-                jobBins.remove(job.id(), binId);
-            } else {
-                jobBins.put(job.id(), binId, causes);
-            }
-        });
-        jobBins.reconsider(job.id(), urgency == 0 ? job.urgency() : urgency);
-        return shrinks ? stops.dropPlannedOfJob(job.id()) : List.of();
+    private List<UUID> apply(Review review, Instant now) {
+        jobs.end(review.withdrawn, JobState.VOID, now);
+        jobBins.remove(review.removedBins);
+        jobBins.put(review.changedBins);
+        jobBins.reconsider(review.urgencies);
+        return stops.dropPlannedOfJobs(Stream.concat(
+                        review.withdrawn.stream(), review.removedBins.stream().map(JobBin::jobId))
+                .toList());
     }
 
-    /// Returns a change for each unplanned job that none of today's vehicles can take whole.
-    private List<Change> splits(Fleet fleet, Instant now) {
+    /// Splits each unplanned job that none of today's vehicles can take whole.
+    private List<Split> splits(List<JobBins.OpenJob> open, Fleet fleet, Instant now) {
         List<Crew> working = fleet.workingOn(LocalDate.ofInstant(now, settings.zone()));
-        List<UUID> candidates = jobBins.listOpen(now).stream()
+        List<UUID> candidates = open.stream()
                 .filter(job -> job.bins().size() > 1 && !job.hasStop())
                 .map(JobBins.OpenJob::id)
                 .toList();
-        List<Change> changes = new ArrayList<>();
-        for (CollectionJob job : jobs.find(candidates).values()) {
-            var parts = VehicleLoads.split(job.loads(), working);
-            for (var part : parts.subList(1, parts.size())) {
-                changes.add(() -> {
-                    jobBins.split(
-                            job.id(),
-                            ids.next(),
-                            part.stream().map(CollectionJob.Load::binId).toList());
-                    jobBins.reconsider(job.id(), job.urgency());
-                    return List.of();
-                });
-            }
-        }
-        return changes;
+        return jobs.find(candidates).values().stream()
+                .flatMap(job -> VehicleLoads.split(job.loads(), working).stream()
+                        .skip(1)
+                        .map(part -> new Split(
+                                job,
+                                part.stream().map(CollectionJob.Load::binId).toList())))
+                .toList();
     }
 }

@@ -13,6 +13,7 @@ import io.yike.recycling.schedules.domain.WorkingDays;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,6 +63,7 @@ class UpdateCalendars {
                         .map(bin -> new Spread.Bin<>(bin.binId(), bin.place(), bin.schedule(), keptDays(bin, basis)))
                         .toList(),
                 working);
+        Map<BinCalendars.ScheduledBin, BinCalendar> changed = new LinkedHashMap<>();
         for (BinCalendars.ScheduledBin bin : bins) {
             BinCalendar before = bin.calendar();
             VisitDays days = newDays.get(bin.binId());
@@ -76,9 +78,10 @@ class UpdateCalendars {
                 }
             }
             if (!after.equals(before) || !basis.equals(bin.basis()) || bin.isNewSchedule()) {
-                calendars.put(bin, after, basis);
+                changed.put(bin, after);
             }
         }
+        calendars.put(changed, basis);
     }
 
     /// Returns null if the bin is spread again, because the crews work on other weekdays now.

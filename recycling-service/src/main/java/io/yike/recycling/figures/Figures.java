@@ -1,10 +1,14 @@
 package io.yike.recycling.figures;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.travel.Coordinate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -21,7 +25,33 @@ public class Figures {
     /// The number of jobs that ended, and of those that one visit completed.
     public record Visits(long ended, long firstTime) {}
 
+    /// A point with one of its bins, or with none if it has no bins.
+    record MapRow(
+            UUID pointId,
+            String name,
+            @Nullable String secondName,
+            Coordinate place,
+            @Nullable UUID binId,
+            @Nullable String family) {}
+
     private record Collected(String stream, long grams) {}
+
+    /// Lists the points that are not retired, newest first, and each point's bins, oldest first.
+    List<MapRow> listMapRows() {
+        return jdbc.sql("""
+                SELECT p.point_id, name, second_name, latitude, longitude, bin_id, material
+                FROM recycling_point p LEFT JOIN recycling_bin b ON b.point_id = p.point_id AND b.removed_at IS NULL
+                WHERE retired_at IS NULL ORDER BY registered_at DESC, p.point_id DESC, bin_id
+                """)
+                .query(Row.to(row -> new MapRow(
+                        row.uuid("point_id"),
+                        row.text("name"),
+                        row.findText("second_name").orElse(null),
+                        new Coordinate(row.real("latitude"), row.real("longitude")),
+                        row.findUuid("bin_id").orElse(null),
+                        row.findText("material").orElse(null))))
+                .list();
+    }
 
     /// Returns the grams that plants accepted, by waste stream, after corrections.
     public Map<String, Long> collected(Instant from, Instant until) {

@@ -4,10 +4,9 @@ import io.yike.contracts.recycling.api.FiguresApi;
 import io.yike.contracts.recycling.model.CityFiguresJson;
 import io.yike.contracts.recycling.model.CollectedStreamJson;
 import io.yike.contracts.recycling.model.WasteStreamJson;
-import io.yike.kit.wire.WireValues;
-import io.yike.recycling.points.Points;
-import io.yike.recycling.points.domain.Bin;
-import io.yike.recycling.points.domain.RecyclingPoint;
+import io.yike.kit.compute.LongComputation;
+import io.yike.memory.MemoryBudget;
+import io.yike.recycling.figures.Figures.MapRow;
 import io.yike.recycling.telemetry.Readings;
 import io.yike.recycling.telemetry.domain.BinState;
 import io.yike.recycling.wire.Wire;
@@ -19,22 +18,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 @RestController
 class FiguresController implements FiguresApi {
 
-    private static final int MAX_POINTS = 20_000;
+    private static final LongComputation EXPORTS = new LongComputation("open-data");
+
+    private static final int BYTES_PER_BIN = 1_000;
 
     private final ComputeFigures computeFigures;
-    private final Points points;
+    private final Figures records;
     private final Readings states;
+    private final JsonMapper json;
     private final Clock clock;
 
-    FiguresController(ComputeFigures computeFigures, Points points, Readings states, Clock clock) {
+    FiguresController(ComputeFigures computeFigures, Figures records, Readings states, JsonMapper json, Clock clock) {
         this.computeFigures = computeFigures;
-        this.points = points;
+        this.records = records;
+        this.json = json;
         this.states = states;
         this.clock = clock;
     }
@@ -94,36 +101,46 @@ class FiguresController implements FiguresApi {
 
     @Override
     public ResponseEntity<Object> getPointsGeoJson() {
-        Instant now = clock.instant();
-        List<RecyclingPoint> allPoints = points.list(null, null, MAX_POINTS);
-        Map<UUID, BinState> binStates = states.of(allPoints.stream()
-                .flatMap(point -> point.bins().stream())
-                .map(Bin::id)
-                .toList());
-        Map<String, Object> collection = new LinkedHashMap<>();
-        collection.put("type", "FeatureCollection");
-        collection.put(
-                "features",
-                allPoints.stream().map(point -> feature(point, binStates, now)).toList());
-        return ResponseEntity.ok(collection);
+        // Anybody can send this request, so only the finished bytes may wait for a slow client.
+        return ResponseEntity.ok().body(new ByteArrayResource(EXPORTS.run(this::pointsGeoJson)));
     }
 
-    private static Map<String, Object> feature(RecyclingPoint point, Map<UUID, BinState> binStates, Instant now) {
+    private byte[] pointsGeoJson() {
+        Instant now = clock.instant();
+        List<MapRow> rows = records.listMapRows();
+        MemoryBudget.hold((long) BYTES_PER_BIN * rows.size());
+        Map<UUID, BinState> binStates = states.of(
+                rows.stream().flatMap(row -> Stream.ofNullable(row.binId())).toList());
+        List<Map<String, Object>> features = rows.stream()
+                .collect(Collectors.groupingBy(MapRow::pointId, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(bins -> feature(bins, binStates, now))
+                .toList();
+        Map<String, Object> collection = new LinkedHashMap<>();
+        collection.put("type", "FeatureCollection");
+        collection.put("features", features);
+        return json.writeValueAsBytes(collection);
+    }
+
+    private static Map<String, Object> feature(List<MapRow> bins, Map<UUID, BinState> binStates, Instant now) {
+        MapRow point = bins.getFirst();
         Map<String, Object> properties = new LinkedHashMap<>();
         properties.put("name", point.name());
         if (point.secondName() != null) {
             properties.put("secondName", point.secondName());
         }
-        for (Bin bin : point.bins()) {
-            Optional<Double> fill = Optional.ofNullable(binStates.get(bin.id())).flatMap(state -> state.fillAt(now));
+        for (MapRow bin : bins) {
+            Optional<Double> fill =
+                    Optional.ofNullable(binStates.get(bin.binId())).flatMap(state -> state.fillAt(now));
             // A family shows its oldest bin.
-            properties.putIfAbsent(
-                    WireValues.wireValue(bin.material()),
-                    fill.<Object>map(it -> it).orElse("unknown"));
+            if (bin.family() != null) {
+                properties.putIfAbsent(bin.family(), fill.<Object>map(it -> it).orElse("unknown"));
+            }
         }
         Map<String, Object> feature = new LinkedHashMap<>();
         feature.put("type", "Feature");
-        feature.put("id", point.id().toString());
+        feature.put("id", point.pointId().toString());
         feature.put(
                 "geometry",
                 Map.of(

@@ -1,5 +1,8 @@
 package io.yike.recycling.points;
 
+import static io.yike.kit.jdbc.ManyRows.column;
+
+import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.time.Opening;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -57,58 +61,85 @@ public class Points {
     /// One opening period of a point.
     private record PointOpening(UUID pointId, DayOfWeek day, Opening opening) {}
 
-    public void add(RecyclingPoint point) {
+    /// A new name and place for a point, as it was read.
+    public record Edit(
+            UUID pointId,
+            int version,
+            String name,
+            @Nullable String secondName,
+            Coordinate place) {}
+
+    /// Adds points with their bins and opening hours.
+    public void add(List<RecyclingPoint> points) {
+        ManyRows.expect(jdbc, points.size());
         jdbc.sql("""
                 INSERT INTO recycling_point (point_id, name, second_name, latitude, longitude, registered_at)
-                VALUES (:id, :name, :secondName, :latitude, :longitude, :registeredAt)
+                SELECT * FROM unnest(:ids::uuid[], :names::text[], :secondNames::text[], :latitudes::float8[],
+                    :longitudes::float8[], :times::timestamptz[])
                 """)
-                .param("id", point.id())
-                .param("name", point.name())
-                .param("secondName", point.secondName(), Types.VARCHAR)
-                .param("latitude", point.place().latitude())
-                .param("longitude", point.place().longitude())
-                .param("registeredAt", Row.utc(point.registeredAt()))
+                .param("ids", column(points, RecyclingPoint::id))
+                .param("names", column(points, RecyclingPoint::name))
+                .param("secondNames", column(points, RecyclingPoint::secondName))
+                .param("latitudes", column(points, point -> point.place().latitude()))
+                .param("longitudes", column(points, point -> point.place().longitude()))
+                .param("times", column(points, RecyclingPoint::registeredAt))
                 .update();
-        point.bins().forEach(this::add);
-        addHours(point.id(), point.hours());
+        addBins(points.stream().flatMap(point -> point.bins().stream()).toList());
+        addOpenings(points.stream()
+                .flatMap(point -> openings(point.id(), point.hours()))
+                .toList());
     }
 
-    private void addHours(UUID pointId, OpeningHours hours) {
-        hours.weekly()
-                .forEach((day, openings) -> openings.forEach(opening -> jdbc.sql("""
+    private static Stream<PointOpening> openings(UUID pointId, OpeningHours hours) {
+        return hours.weekly().entrySet().stream()
+                .flatMap(day ->
+                        day.getValue().stream().map(opening -> new PointOpening(pointId, day.getKey(), opening)));
+    }
+
+    private void addOpenings(List<PointOpening> openings) {
+        jdbc.sql("""
                 INSERT INTO point_opening (point_id, day, minutes)
-                VALUES (:pointId, :day, int4range(:opens, :closes))
+                SELECT point_id, day, int4range(opens, closes)
+                FROM unnest(:ids::uuid[], :days::int[], :opens::int[], :closes::int[]) AS new (point_id, day, opens, closes)
                 """)
-                        .param("pointId", pointId)
-                        .param("day", day.getValue())
-                        .param("opens", opening.opensMinute())
-                        .param("closes", opening.endMinute())
-                        .update()));
+                .param("ids", column(openings, PointOpening::pointId))
+                .param("days", column(openings, each -> each.day().getValue()))
+                .param("opens", column(openings, each -> each.opening().opensMinute()))
+                .param("closes", column(openings, each -> each.opening().endMinute()))
+                .update();
     }
 
-    /// Updates the row and increments its version. Returns false if the version is outdated or the row is retired.
-    public boolean edit(
-            UUID pointId, int version, String name, @Nullable String secondName, Coordinate place, OpeningHours hours) {
-        int edited = jdbc.sql("""
-                UPDATE recycling_point
-                SET name = :name, second_name = :secondName, latitude = :latitude, longitude = :longitude,
-                    version = version + 1
-                WHERE point_id = :id AND version = :version AND retired_at IS NULL
-                """)
-                .param("name", name)
-                .param("secondName", secondName, Types.VARCHAR)
-                .param("latitude", place.latitude())
-                .param("longitude", place.longitude())
-                .param("id", pointId)
-                .param("version", version)
-                .update();
-        if (edited == 0) {
+    /// Updates the rows and increments their versions. Returns false if a version is outdated or a row is retired.
+    public boolean edit(List<Edit> edits) {
+        ManyRows.expect(jdbc, edits.size());
+        return jdbc.sql("""
+                        UPDATE recycling_point p
+                        SET name = new.name, second_name = new.second_name, latitude = new.latitude,
+                            longitude = new.longitude, version = p.version + 1
+                        FROM unnest(:ids::uuid[], :versions::int[], :names::text[], :secondNames::text[],
+                                :latitudes::float8[], :longitudes::float8[])
+                            AS new (point_id, version, name, second_name, latitude, longitude)
+                        WHERE p.point_id = new.point_id AND p.version = new.version AND retired_at IS NULL
+                        """)
+                        .param("ids", column(edits, Edit::pointId))
+                        .param("versions", column(edits, Edit::version))
+                        .param("names", column(edits, Edit::name))
+                        .param("secondNames", column(edits, Edit::secondName))
+                        .param("latitudes", column(edits, edit -> edit.place().latitude()))
+                        .param("longitudes", column(edits, edit -> edit.place().longitude()))
+                        .update()
+                == edits.size();
+    }
+
+    /// Like [#edit(List)], for one point and its opening hours.
+    public boolean edit(Edit edit, OpeningHours hours) {
+        if (!edit(List.of(edit))) {
             return false;
         }
         jdbc.sql("DELETE FROM point_opening WHERE point_id = :id")
-                .param("id", pointId)
+                .param("id", edit.pointId())
                 .update();
-        addHours(pointId, hours);
+        addOpenings(openings(edit.pointId(), hours).toList());
         return true;
     }
 
@@ -119,30 +150,32 @@ public class Points {
                 .update();
     }
 
-    public void add(Bin bin) {
-        write(bin, """
-                INSERT INTO recycling_bin (bin_id, point_id, material, material_code, volume_litres, schedule)
-                VALUES (:id, :pointId, :family, :code, :litres, :schedule)
+    public void addBins(List<Bin> bins) {
+        write(
+                bins,
+                "INSERT INTO recycling_bin (bin_id, point_id, material, material_code, volume_litres, schedule) SELECT * FROM %s");
+    }
+
+    /// Replaces each bin's material, volume and schedule. A removed bin returns.
+    public void updateBins(List<Bin> bins) {
+        write(bins, """
+                UPDATE recycling_bin bin SET material = new.family, material_code = new.code, volume_litres = new.litres,
+                    schedule = new.schedule, removed_at = NULL
+                FROM %s WHERE bin.bin_id = new.bin_id AND bin.point_id = new.point_id
                 """);
     }
 
-    /// Replaces a bin's material, volume and schedule. A removed bin returns.
-    public void update(Bin bin) {
-        write(bin, """
-                UPDATE recycling_bin SET material = :family, material_code = :code, volume_litres = :litres, schedule = :schedule,
-                    removed_at = NULL
-                WHERE bin_id = :id AND point_id = :pointId
-                """);
-    }
-
-    private void write(Bin bin, String statement) {
-        jdbc.sql(statement)
-                .param("id", bin.id())
-                .param("pointId", bin.pointId())
-                .param("family", WireValues.wireValue(bin.material()))
-                .param("code", bin.cityMaterial().code())
-                .param("litres", bin.volumeLitres())
-                .param("schedule", StoredSchedules.text(bin.ownSchedule()), Types.VARCHAR)
+    private void write(List<Bin> bins, String statement) {
+        ManyRows.expect(jdbc, bins.size());
+        jdbc.sql(statement.formatted("""
+                        unnest(:ids::uuid[], :pointIds::uuid[], :families::text[], :codes::text[], :litres::int[],
+                            :schedules::text[]) AS new (bin_id, point_id, family, code, litres, schedule)"""))
+                .param("ids", column(bins, Bin::id))
+                .param("pointIds", column(bins, Bin::pointId))
+                .param("families", column(bins, bin -> WireValues.wireValue(bin.material())))
+                .param("codes", column(bins, bin -> bin.cityMaterial().code()))
+                .param("litres", column(bins, Bin::volumeLitres))
+                .param("schedules", column(bins, bin -> StoredSchedules.text(bin.ownSchedule())))
                 .update();
     }
 
@@ -211,10 +244,18 @@ public class Points {
 
     /// Finds a bin, also a removed one.
     public Optional<Bin> findBin(UUID binId) {
-        return jdbc.sql(SELECT_BINS + " WHERE bin_id = :id")
-                .param("id", binId)
+        return Optional.ofNullable(findBins(List.of(binId)).get(binId));
+    }
+
+    /// Finds bins by id, also removed ones.
+    public Map<UUID, Bin> findBins(Collection<UUID> binIds) {
+        return jdbc
+                .sql(SELECT_BINS + " WHERE bin_id = ANY (:ids)")
+                .param("ids", binIds.toArray(UUID[]::new))
                 .query(Row.to(Points::bin))
-                .optional();
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Bin::id, Function.identity()));
     }
 
     /// Installs a device in its bin, and retires the previous one.
@@ -294,11 +335,17 @@ public class Points {
                 .optional();
     }
 
-    public int countSensors(UUID networkId) {
-        return jdbc.sql("SELECT count(*) FROM device WHERE network_id = :networkId AND retired_at IS NULL")
-                .param("networkId", networkId)
-                .query(Integer.class)
-                .single();
+    /// Returns the number of sensors by network. A network without any is omitted.
+    public Map<UUID, Integer> countSensors() {
+        return jdbc
+                .sql("""
+                        SELECT network_id, count(*)::int AS sensors FROM device
+                        WHERE network_id IS NOT NULL AND retired_at IS NULL GROUP BY network_id
+                        """)
+                .query(Row.to(row -> Map.entry(row.uuid("network_id"), row.integer("sensors"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     public void retireSensors(UUID networkId, Instant at) {

@@ -11,6 +11,8 @@ import io.yike.kit.wire.WireValues;
 import io.yike.recycling.points.domain.RecyclingPoint;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,7 +47,7 @@ class PublishPointListings {
     private record Unpublished(UUID id, long listings) {}
 
     private void publishPending() {
-        // An empty transaction would count as a change, and this job and the collecting loop would keep each other
+        // An empty transaction would count as a change, and this job and the creation of jobs would keep each other
         // busy.
         if (!jdbc.sql("SELECT EXISTS (SELECT FROM recycling_point WHERE NOT listed)")
                 .query(Boolean.class)
@@ -64,15 +66,16 @@ class PublishPointListings {
                         .param("most", BATCH_SIZE)
                         .query(Row.to(row -> new Unpublished(row.uuid("point_id"), row.number("listings"))))
                         .list();
-                unpublished.forEach(this::publish);
+                Map<UUID, RecyclingPoint> found =
+                        points.find(unpublished.stream().map(Unpublished::id).toList());
+                unpublished.forEach(each -> publish(each, Objects.requireNonNull(found.get(each.id()))));
                 return unpublished.size();
             });
             published = count == null ? 0 : count;
         }
     }
 
-    private void publish(Unpublished unpublished) {
-        RecyclingPoint point = points.find(unpublished.id()).orElseThrow();
+    private void publish(Unpublished unpublished, RecyclingPoint point) {
         outbox.append(new OutgoingEvent(
                 RecyclingPointListed.TYPE,
                 unpublished.id().toString(),

@@ -52,7 +52,7 @@ public class RegisterPoint {
                 newBins.stream().map(bin -> bin.at(pointId, ids.next())).toList();
         RecyclingPoint point =
                 new RecyclingPoint(pointId, name, secondName, place, bins, hours, clock.instant(), 1, null);
-        points.add(point);
+        points.add(List.of(point));
         return point;
     }
 
@@ -63,7 +63,9 @@ public class RegisterPoint {
     @Transactional
     public Optional<RecyclingPoint> edit(
             UUID pointId, int version, String name, @Nullable String secondName, Coordinate place, OpeningHours hours) {
-        return points.edit(pointId, version, name, secondName, place, hours) ? points.find(pointId) : Optional.empty();
+        return points.edit(new Points.Edit(pointId, version, name, secondName, place), hours)
+                ? points.find(pointId)
+                : Optional.empty();
     }
 
     /// Returns false if the point already has [#MAX_BINS].
@@ -72,7 +74,7 @@ public class RegisterPoint {
         if (lock(pointId).bins().size() >= MAX_BINS) {
             return false;
         }
-        points.add(bin.at(pointId, ids.next()));
+        points.addBins(List.of(bin.at(pointId, ids.next())));
         return true;
     }
 
@@ -82,7 +84,7 @@ public class RegisterPoint {
         if (lock(before.pointId()).bins().stream().noneMatch(bin -> bin.id().equals(before.id()))) {
             return false;
         }
-        points.update(after.at(before.pointId(), before.id()));
+        points.updateBins(List.of(after.at(before.pointId(), before.id())));
         return true;
     }
 

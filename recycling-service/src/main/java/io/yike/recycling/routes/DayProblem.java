@@ -40,8 +40,7 @@ public record DayProblem(RoutingProblem routing, List<Capacity> emptied, int unl
 
     /// Returns a vehicle as it is now, but empty.
     Vehicle empty(int vehicle) {
-        Vehicle now = routing.vehicles().get(vehicle);
-        return now.setOut(now.start(), now.shiftStart(), emptied.get(vehicle));
+        return routing.vehicles().get(vehicle).with(emptied.get(vehicle));
     }
 
     /// Returns a vehicle as it leaves its plant at a working time.

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 
@@ -70,6 +71,17 @@ public record Plan(List<Route> routes, List<Unplanned> unplanned, long metres) {
         /// No vehicle can reach the job within its time window and finish before its shift ends.
         OUT_OF_REACH,
         /// Some vehicle could do the job, but all are busy with other jobs.
-        NO_TIME_LEFT
+        NO_TIME_LEFT;
+
+        /// Returns why none of the vehicles can carry the job; empty if one can.
+        static Optional<Obstacle> ofCarrying(List<Vehicle> vehicles, Job job) {
+            if (vehicles.stream().anyMatch(vehicle -> vehicle.canCarry(job))) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    vehicles.stream().anyMatch(vehicle -> vehicle.hasSkills(job.skills()))
+                            ? TOO_LARGE
+                            : SKILLS_MISSING);
+        }
     }
 }

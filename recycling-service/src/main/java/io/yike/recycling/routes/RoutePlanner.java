@@ -1,6 +1,5 @@
 package io.yike.recycling.routes;
 
-import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -30,21 +29,11 @@ public final class RoutePlanner {
     }
 
     private static Plan.Obstacle obstacleFor(RoutingProblem problem, Job job) {
-        List<Vehicle> skilled = problem.vehicles().stream()
-                .filter(vehicle -> (vehicle.skills() & job.skills()) == job.skills())
-                .toList();
-        if (skilled.isEmpty()) {
-            return Plan.Obstacle.SKILLS_MISSING;
-        }
-        List<Vehicle> largeEnough = skilled.stream()
-                .filter(vehicle -> vehicle.grams() >= job.grams() && vehicle.litres() >= job.litres())
-                .toList();
-        if (largeEnough.isEmpty()) {
-            return Plan.Obstacle.TOO_LARGE;
-        }
-        return largeEnough.stream().anyMatch(vehicle -> reaches(problem, vehicle, job))
-                ? Plan.Obstacle.NO_TIME_LEFT
-                : Plan.Obstacle.OUT_OF_REACH;
+        return Plan.Obstacle.ofCarrying(problem.vehicles(), job)
+                .orElseGet(() -> problem.vehicles().stream()
+                                .anyMatch(vehicle -> vehicle.canCarry(job) && reaches(problem, vehicle, job))
+                        ? Plan.Obstacle.NO_TIME_LEFT
+                        : Plan.Obstacle.OUT_OF_REACH);
     }
 
     private static boolean reaches(RoutingProblem problem, Vehicle vehicle, Job job) {

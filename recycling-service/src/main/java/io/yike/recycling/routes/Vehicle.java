@@ -26,7 +26,16 @@ public record Vehicle(
 
     /// Whether the crew has the skills for a job, and the vehicle the room.
     boolean canCarry(Job job) {
-        return (skills & job.skills()) == job.skills() && grams >= job.grams() && litres >= job.litres();
+        return hasSkills(job.skills()) && grams >= job.grams() && litres >= job.litres();
+    }
+
+    boolean hasSkills(int needed) {
+        return (skills & needed) == needed;
+    }
+
+    /// Returns this vehicle as it is now, but with this room.
+    public Vehicle with(DayProblem.Capacity room) {
+        return setOut(start, shiftStart, room);
     }
 
     /// Returns this vehicle as it leaves a place at a working time.

@@ -117,19 +117,6 @@ public class Alarms {
                 });
     }
 
-    /// Whether [#updateSilent] would raise an alarm at that time, if no reading arrives before.
-    public boolean hasNewlySilentAt(Instant at, Duration staleAfter) {
-        return jdbc.sql("""
-                SELECT EXISTS (
-                    SELECT FROM (%s) AS silent
-                    WHERE NOT EXISTS (SELECT FROM silent_alarm a WHERE a.bin_id = silent.bin_id AND cleared_at IS NULL))
-                """.formatted(SILENT_BINS))
-                .param("now", Row.utc(at))
-                .param("staleAfter", staleAfter.toSeconds())
-                .query(Boolean.class)
-                .single();
-    }
-
     void publishCleared(Alarm alarm, Instant at) {
         Bin bin = points.getBin(alarm.binId());
         publish(

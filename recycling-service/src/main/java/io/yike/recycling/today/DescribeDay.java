@@ -17,10 +17,13 @@ import io.yike.travel.StraightLineTravelTimes;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
@@ -80,8 +83,9 @@ class DescribeDay {
         List<Crew> active = crews.listCrews().stream()
                 .filter(crew -> crew.retiredAt() == null)
                 .toList();
-        List<Crew> absent =
-                active.stream().filter(crew -> isAbsent(crew, holidays)).toList();
+        Map<UUID, Crews.ShiftState> shifts = crews.shifts(Crew.days(active, clock.instant(), settings.zone()));
+        Predicate<Crew> isAbsent = crew -> isExpected(crew, holidays)
+                && Objects.requireNonNull(shifts.get(crew.id())).shift() == Crew.Shift.NOT_STARTED;
         Map<UUID, Coordinate> plants = crews.listPlants().stream().collect(Collectors.toMap(Plant::id, Plant::place));
         var binsByCode = records.listStreetBins().stream().collect(Collectors.groupingBy(StreetBin::materialCode));
         var dueByCode = bins().stream().collect(Collectors.groupingBy(DayBin::materialCode));
@@ -96,13 +100,9 @@ class DescribeDay {
                             bins,
                             dueByCode.getOrDefault(material.code(), List.of()),
                             able,
-                            (int) able.stream().filter(absent::contains).count(),
+                            (int) able.stream().filter(isAbsent).count(),
                             Crew.workingDays(active, material, holidays),
-                            able.stream()
-                                    .mapToDouble(crew -> secondsPerBin(
-                                            material, bins, crew, plants.getOrDefault(crew.plantId(), crew.depot())))
-                                    .average()
-                                    .orElse(0));
+                            secondsPerBin(material, bins, able, plants));
                 })
                 .toList();
         return new Day(
@@ -118,33 +118,45 @@ class DescribeDay {
     }
 
     /// Whether the crew should be at work, and the planner has stopped waiting for it.
-    private boolean isAbsent(Crew crew, Set<LocalDate> holidays) {
+    private boolean isExpected(Crew crew, Set<LocalDate> holidays) {
         Instant now = clock.instant();
         var day = new CityDay(crew.day(now, settings.zone()), settings.zone());
         Instant latestStart = day.at(crew.shift().opensMinute() * 60L)
                 .plus(settings.collecting().lateBy());
         return crew.worksOn(day.day(), holidays)
                 && now.isAfter(latestStart)
-                && now.isBefore(day.at(crew.shift().endMinute() * 60L))
-                && crews.shift(crew.id(), day.day()) == Crew.Shift.NOT_STARTED;
+                && now.isBefore(day.at(crew.shift().endMinute() * 60L));
     }
 
     /// Estimates a bin's share of a round: its stop, and its part of a trip to the plant and back.
-    private double secondsPerBin(CityMaterial material, List<StreetBin> bins, Crew crew, Coordinate plant) {
+    private double secondsPerBin(
+            CityMaterial material, List<StreetBin> bins, List<Crew> able, Map<UUID, Coordinate> plants) {
         var times = settings.collecting();
         double points = bins.stream().map(StreetBin::pointId).distinct().count();
+        double stopSeconds = (double) times.perBin().toSeconds()
+                + (double) (times.perStop().toSeconds() + SECONDS_BETWEEN_POINTS) * points / bins.size();
         double litres =
                 bins.stream().mapToInt(StreetBin::litres).average().orElse(0) * DueBin.ASSUMED_FILL_PERCENT / 100;
-        double loads =
-                Math.max(litres / crew.maxLitres(), litres * material.gramsPerLitre() / 1000 / crew.maxKilograms());
-        double metresToPlant = bins.stream()
+        Map<Coordinate, Double> haulSecondsByPlant = new HashMap<>();
+        return able.stream()
+                .mapToDouble(crew -> {
+                    double loads = Math.max(
+                            litres / crew.maxLitres(), litres * material.gramsPerLitre() / 1000 / crew.maxKilograms());
+                    double haulSeconds = haulSecondsByPlant.computeIfAbsent(
+                            plants.getOrDefault(crew.plantId(), crew.depot()), plant -> haulSeconds(bins, plant));
+                    return stopSeconds
+                            + (haulSeconds + (double) times.unloading().toSeconds()) * loads;
+                })
+                .average()
+                .orElse(0);
+    }
+
+    private static double haulSeconds(List<StreetBin> bins, Coordinate plant) {
+        double metres = bins.stream()
                 .mapToDouble(bin -> bin.place().metresTo(plant))
                 .average()
                 .orElse(0);
-        double haulSeconds = 2 * StraightLineTravelTimes.DEFAULTS.millis(metresToPlant, Mode.DRIVING) / 1000.0;
-        return (double) times.perBin().toSeconds()
-                + (double) (times.perStop().toSeconds() + SECONDS_BETWEEN_POINTS) * points / bins.size()
-                + (haulSeconds + (double) times.unloading().toSeconds()) * loads;
+        return 2 * StraightLineTravelTimes.DEFAULTS.millis(metres, Mode.DRIVING) / 1000.0;
     }
 
     /// A crew's time is shared among its materials in proportion to their work.
@@ -155,7 +167,7 @@ class DescribeDay {
             double shareDone = 0;
             for (Crew crew : materials.get(index).crews()) {
                 double asked = IntStream.range(0, visits.length)
-                        .filter(other -> materials.get(other).crews().contains(crew))
+                        .filter(other -> crew.takes(materials.get(other).material()))
                         .mapToDouble(
                                 other -> visits[other] * materials.get(other).secondsPerBin())
                         .sum();

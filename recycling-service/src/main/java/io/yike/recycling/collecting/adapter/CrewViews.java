@@ -24,9 +24,9 @@ import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.wire.Access;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -91,15 +91,17 @@ class CrewViews {
     }
 
     CrewJson json(Crew crew) {
-        LocalDate day = crew.day(clock.instant(), settings.zone());
-        Crew.Shift shift = crews.shift(crew.id(), day);
-        return CrewWire.json(crew, shift)
-                .suspendedFor(
-                        shift == Crew.Shift.ENDED
-                                ? crews.findSuspension(crew.id(), day)
-                                        .map(Crews.Suspension::reason)
-                                        .orElse(null)
-                                : null);
+        return crewsJson(List.of(crew)).getFirst();
+    }
+
+    List<CrewJson> crewsJson(List<Crew> listed) {
+        Map<UUID, Crews.ShiftState> shifts = crews.shifts(Crew.days(listed, clock.instant(), settings.zone()));
+        return listed.stream()
+                .map(crew -> {
+                    Crews.ShiftState state = Objects.requireNonNull(shifts.get(crew.id()));
+                    return CrewWire.json(crew, state.shift()).suspendedFor(state.suspendedFor());
+                })
+                .toList();
     }
 
     StopJson json(Stop stop) {

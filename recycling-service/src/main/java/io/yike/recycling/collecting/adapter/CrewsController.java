@@ -50,11 +50,13 @@ import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;
+import io.yike.travel.TravelTime;
 import io.yike.travel.TravelTimes;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -225,8 +227,7 @@ class CrewsController implements CrewsApi {
     @Override
     public ResponseEntity<CrewListJson> listCrews() {
         currentCaller.get().require(Role.OPERATOR);
-        return ResponseEntity.ok(
-                new CrewListJson(crews.listCrews().stream().map(views::json).toList()));
+        return ResponseEntity.ok(new CrewListJson(views.crewsJson(crews.listCrews())));
     }
 
     // ---- shifts and unloading
@@ -294,24 +295,23 @@ class CrewsController implements CrewsApi {
 
     @Override
     public ResponseEntity<CrewRouteJson> getCrewRoute(UUID crewId) {
-        return ResponseEntity.ok(route(views.accessibleCrew(crewId), travelTimes));
+        return ResponseEntity.ok(route(views.accessibleCrew(crewId)));
     }
 
-    private CrewRouteJson route(Crew crew, TravelTimes times) {
+    private CrewRouteJson route(Crew crew) {
         LocalDate day = crew.day(clock.instant(), settings.zone());
         var activeStops = stops.listActive(crew.id(), day);
         Coordinate origin = crews.findLastPlace(crew.id(), day).orElse(crew.depot());
-        Coordinate at = origin;
-        double metres = 0;
-        for (var stop : activeStops) {
-            metres += times.between(at, stop.place(), Mode.DRIVING).metres();
-            at = stop.place();
-        }
+        List<Coordinate> path = new ArrayList<>(List.of(origin));
+        activeStops.forEach(stop -> path.add(stop.place()));
         if (!activeStops.isEmpty()) {
-            Coordinate plant = crews.findPlant(crew.plantId()).orElseThrow().place();
-            metres += times.between(at, plant, Mode.DRIVING).metres();
-            metres += times.between(plant, crew.depot(), Mode.DRIVING).metres();
+            path.add(crews.findPlant(crew.plantId()).orElseThrow().place());
+            path.add(crew.depot());
         }
+        double metres =
+                travelTimes.pairs(path.subList(0, path.size() - 1), path.subList(1, path.size()), Mode.DRIVING).stream()
+                        .mapToDouble(TravelTime::metres)
+                        .sum();
         Loaded loaded = crews.loaded(crew.id());
         var finished = stops.listFinished(crew.id(), day);
         return new CrewRouteJson(
@@ -353,12 +353,12 @@ class CrewsController implements CrewsApi {
                 () -> switch (planRoutes.planWithNewTimes()) {
                     case PlanRoutes.Answer.UnderWay _ ->
                         throw Wire.conflict("planning_under_way", "Route planning is already in progress");
-                    case PlanRoutes.Answer.Planned(List<UUID> crewIds, var unplanned, var travelTimeMatrix) ->
+                    case PlanRoutes.Answer.Planned(List<UUID> crewIds, var unplanned) ->
                         ResponseEntity.created(URI.create("/v1/collection-jobs"))
                                 .body(new RoutePlanJson(
                                         crewIds.stream()
                                                 .map(id ->
-                                                        route(crews.findCrew(id).orElseThrow(), travelTimeMatrix))
+                                                        route(crews.findCrew(id).orElseThrow()))
                                                 .toList(),
                                         unplanned.stream()
                                                 .map(one -> new UnplannedJobJson(

@@ -77,6 +77,11 @@ public record Crew(
                         .collect(Collectors.toSet()));
     }
 
+    /// Returns the [#day] of each crew, by its id.
+    public static Map<UUID, LocalDate> days(List<Crew> crews, Instant now, ZoneId zone) {
+        return crews.stream().collect(Collectors.toMap(Crew::id, crew -> crew.day(now, zone)));
+    }
+
     /// Returns the start date of the current or next shift. A night shift stays current until halfway between its end
     /// and the next start.
     public LocalDate day(Instant now, ZoneId zone) {

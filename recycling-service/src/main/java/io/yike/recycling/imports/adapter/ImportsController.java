@@ -11,7 +11,6 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
-import io.yike.recycling.collecting.CreateCollectionJobs;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.imports.items.ImportItems;
 import io.yike.recycling.imports.points.ImportPoints;
@@ -23,7 +22,6 @@ import io.yike.tables.lists.ListTooLarge;
 import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,19 +39,12 @@ class ImportsController implements RecyclingImportsApi {
 
     private final ImportPoints importPoints;
     private final ImportItems importItems;
-    private final CreateCollectionJobs jobs;
     private final CityFacts city;
     private final CurrentCaller currentCaller;
 
-    ImportsController(
-            ImportPoints importPoints,
-            ImportItems importItems,
-            CreateCollectionJobs jobs,
-            CityFacts city,
-            CurrentCaller currentCaller) {
+    ImportsController(ImportPoints importPoints, ImportItems importItems, CityFacts city, CurrentCaller currentCaller) {
         this.importPoints = importPoints;
         this.importItems = importItems;
-        this.jobs = jobs;
         this.city = city;
         this.currentCaller = currentCaller;
     }
@@ -78,10 +69,6 @@ class ImportsController implements RecyclingImportsApi {
         if (!trial && report.hasNoEntries()) {
             throw Wire.unprocessable("nothing_imported", "No row of the file was imported", "body");
         }
-        if (!trial && list == RecyclingListJson.POINTS) {
-            // The caller's next read then has the bins' days and jobs, without waiting for the collecting loop.
-            jobs.run();
-        }
         return ResponseEntity.ok(ImportWire.report(report));
     }
 
@@ -98,19 +85,13 @@ class ImportsController implements RecyclingImportsApi {
         return parsed;
     }
 
-    /// The upload is written to disk first, because detecting its format needs the whole file.
     private ImportReport run(RecyclingListJson list, Resource body, Function<Path, ListReader.Upload> upload) {
         try {
-            Path path = Files.createTempFile("yike-list", null);
-            try {
-                Files.write(path, body.getContentAsByteArray());
-                return switch (list) {
-                    case POINTS -> importPoints.run(upload.apply(path));
-                    case ITEMS -> importItems.run(upload.apply(path));
-                };
-            } finally {
-                Files.deleteIfExists(path);
-            }
+            ListReader.Upload file = upload.apply(body.getFilePath());
+            return switch (list) {
+                case POINTS -> importPoints.run(file);
+                case ITEMS -> importItems.run(file);
+            };
         } catch (UnreadableTable unreadable) {
             throw malformed("body", WireValues.wireValue(unreadable.kind()), unreadable.explanation());
         } catch (UnclearList unclear) {

@@ -14,7 +14,10 @@ import io.yike.recycling.sensors.ConnectSensor;
 import io.yike.recycling.wire.Wire;
 import io.yike.travel.Coordinate;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,10 +60,34 @@ class SavePoints {
                 throw refused("The city would have too many materials");
             }
         }
-        changes.stream().filter(PointChange::changesAnything).forEach(change -> save(change, usualLitres));
+        var writes = new Writes();
+        changes.stream().filter(PointChange::changesAnything).forEach(change -> add(change, usualLitres, writes));
+        points.add(writes.newPoints);
+        // The edit also locks the points, and proves that their bins are as they were read.
+        if (!points.edit(writes.edits)) {
+            throw refused("A listed point has just been edited");
+        }
+        points.addBins(writes.newBins);
+        points.updateBins(writes.editedBins);
+        siteNumbers.put(writes.numbers);
+        writes.sensors.forEach((bin, sensor) -> {
+            if (!(connectSensor.connect(bin, sensor) instanceof ConnectSensor.Answer.Connected)) {
+                throw refused("A listed sensor or its network has just been changed");
+            }
+        });
     }
 
-    private void save(PointChange change, Map<String, Integer> usualLitres) {
+    /// The rows of all changes, so that one statement writes each kind.
+    private static final class Writes {
+        final List<RecyclingPoint> newPoints = new ArrayList<>();
+        final List<Points.Edit> edits = new ArrayList<>();
+        final List<Bin> newBins = new ArrayList<>();
+        final List<Bin> editedBins = new ArrayList<>();
+        final Map<UUID, String> numbers = new HashMap<>();
+        final Map<Bin, Sensor> sensors = new LinkedHashMap<>();
+    }
+
+    private void add(PointChange change, Map<String, Integer> usualLitres, Writes writes) {
         RecyclingPoint point = change.point();
         ListedSite site = change.site();
         UUID pointId = point == null ? ids.next() : point.id();
@@ -68,31 +95,27 @@ class SavePoints {
                 .map(each -> bin(pointId, each, usualLitres))
                 .toList();
         if (point == null) {
-            points.add(new RecyclingPoint(
+            writes.newPoints.add(new RecyclingPoint(
                     pointId, change.name(), null, site.place(), bins, OpeningHours.always(), clock.instant(), 1, null));
         } else {
             Coordinate place = change.editsPoint() ? site.place() : point.place();
-            // The edit also locks the point, and proves that its bins are as they were read.
-            if (!points.edit(pointId, point.version(), change.name(), point.secondName(), place, point.hours())) {
-                throw refused("A listed point has just been edited");
-            }
+            writes.edits.add(new Points.Edit(pointId, point.version(), change.name(), point.secondName(), place));
         }
         for (int i = 0; i < bins.size(); i++) {
             BinChange each = change.bins().get(i);
             if (point != null && each.stored() == null) {
-                points.add(bins.get(i));
+                writes.newBins.add(bins.get(i));
             } else if (each.editsBin()) {
-                points.update(bins.get(i));
+                writes.editedBins.add(bins.get(i));
             }
             Sensor sensor = each.sensor();
-            if (sensor != null
-                    && !(connectSensor.connect(bins.get(i), sensor) instanceof ConnectSensor.Answer.Connected)) {
-                throw refused("A listed sensor or its network has just been changed");
+            if (sensor != null) {
+                writes.sensors.put(bins.get(i), sensor);
             }
         }
         String number = site.number();
         if (number != null && change.isNumberNew()) {
-            siteNumbers.put(pointId, number);
+            writes.numbers.put(pointId, number);
         }
     }
 

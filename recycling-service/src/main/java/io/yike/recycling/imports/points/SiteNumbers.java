@@ -35,10 +35,10 @@ class SiteNumbers {
     /// An existing point.
     record Known(UUID pointId, @Nullable String number, Coordinate place, boolean isRetired) {}
 
-    void put(UUID pointId, String number) {
-        jdbc.sql("INSERT INTO site_number (number, point_id) VALUES (:number, :id)")
-                .param("number", number)
-                .param("id", pointId)
+    void put(Map<UUID, String> numberByPointId) {
+        jdbc.sql("INSERT INTO site_number (number, point_id) SELECT * FROM unnest(:numbers::text[], :ids::uuid[])")
+                .param("numbers", numberByPointId.values().toArray(String[]::new))
+                .param("ids", numberByPointId.keySet().toArray(UUID[]::new))
                 .update();
     }
 

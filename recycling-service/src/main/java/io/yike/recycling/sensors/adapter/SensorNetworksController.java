@@ -33,6 +33,7 @@ import io.yike.recycling.wire.Wire;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.springframework.http.CacheControl;
@@ -118,8 +119,9 @@ class SensorNetworksController implements SensorNetworksApi {
     @Override
     public ResponseEntity<SensorNetworkListJson> listSensorNetworks() {
         currentCaller.get().require(Role.OPERATOR);
+        Map<UUID, Integer> sensors = points.countSensors();
         return ResponseEntity.ok(new SensorNetworkListJson(networks.list().stream()
-                .map(network -> summary(network).unknownDevices(null))
+                .map(network -> summary(network, points.countSensors()).unknownDevices(null))
                 .toList()));
     }
 
@@ -183,10 +185,10 @@ class SensorNetworksController implements SensorNetworksApi {
                 .toList();
         return ResponseEntity.ok()
                 .eTag(EntityTag.of(network.version()))
-                .body(summary(network).unknownDevices(unknown));
+                .body(summary(network, points.countSensors()).unknownDevices(unknown));
     }
 
-    private SensorNetworkJson summary(SensorNetwork network) {
+    private SensorNetworkJson summary(SensorNetwork network, Map<UUID, Integer> sensorsByNetwork) {
         Definition definition = network.definition();
         SensorMapping mapping = definition.mapping();
         LastMessage last = network.lastMessage();
@@ -203,7 +205,7 @@ class SensorNetworksController implements SensorNetworksApi {
                                 .tilt(mapping.tilt())
                                 .batteryPercent(mapping.batteryPercent()),
                         definition.staleAfterMinutes(),
-                        points.countSensors(network.id()),
+                        sensorsByNetwork.getOrDefault(network.id(), 0),
                         WireValues.time(network.createdAt()))
                 .mqttUrl(mqtt.url().isEmpty() ? null : mqtt.url())
                 .lastMessage(

@@ -31,6 +31,8 @@ import io.yike.recycling.telemetry.domain.Alarm;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
@@ -141,12 +143,14 @@ class TelemetryController implements TelemetryApi {
                 limit,
                 size -> alarms.list(open, Page.after(cursor), size),
                 alarm -> new Cursor(alarm.raisedAt(), alarm.id()));
-        return ResponseEntity.ok(
-                new AlarmPageJson(page.items().stream().map(this::json).toList()).nextCursor(page.nextCursor()));
+        Map<UUID, Bin> bins =
+                points.findBins(page.items().stream().map(Alarm::binId).toList());
+        return ResponseEntity.ok(new AlarmPageJson(
+                        page.map(alarm -> json(alarm, Objects.requireNonNull(bins.get(alarm.binId())))))
+                .nextCursor(page.nextCursor()));
     }
 
-    private AlarmJson json(Alarm alarm) {
-        Bin bin = points.getBin(alarm.binId());
+    private static AlarmJson json(Alarm alarm, Bin bin) {
         return new AlarmJson(
                         alarm.id(),
                         bin.pointId(),
