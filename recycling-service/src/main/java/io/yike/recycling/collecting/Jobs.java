@@ -176,22 +176,20 @@ public class Jobs {
     /// Lists the open jobs that may be attempted now, most urgent first. A pickup's slot must start today, or during a
     /// shift that runs past midnight.
     ///
-    /// @param isWanted selects jobs by id, before their loads are read
-    public List<CollectionJob> listDue(Instant now, Instant endOfDay, Predicate<UUID> isWanted) {
-        return withLoads(jdbc
-                .sql("""
+    /// @param jobIds null for all
+    public List<CollectionJob> listDue(Instant now, Instant endOfDay, @Nullable Set<UUID> jobIds) {
+        return withLoads(jdbc.sql("""
                 SELECT j.* FROM recycling_job j LEFT JOIN pickup p USING (pickup_id) LEFT JOIN pickup_slot s USING (slot_id)
                 WHERE j.state = 'open' AND j.not_before <= :now
+                  AND (:ids::uuid[] IS NULL OR j.job_id IN (SELECT unnest(:ids::uuid[])))
                   AND (s.slot_id IS NULL OR s.starts_at < :endOfDay + (SELECT make_interval(mins => greatest(max(shift_end) - 1440, 0)) FROM crew))
                 ORDER BY j.urgency DESC, j.raised_at, j.job_id
                 """)
                 .param("now", Row.utc(now))
                 .param("endOfDay", Row.utc(endOfDay))
+                .param("ids", jobIds == null ? null : jobIds.toArray(UUID[]::new))
                 .query(Row.to(Jobs::job))
-                .list()
-                .stream()
-                .filter(job -> isWanted.test(job.id()))
-                .toList());
+                .list());
     }
 
     /// Returns the jobs that need a new plan: they are due, are on no current route of a crew that is on duty or still

@@ -134,7 +134,7 @@ class PlanRegion {
         Today today = day.today();
         List<Coordinate> places = Stream.concat(
                         region.placeByJobId().values().stream(),
-                        of(region, day.crewStatuses(today)).stream().flatMap(CrewStatus::places))
+                        of(region, day.crewStatuses(today, region.otherCrewIds())).stream().flatMap(CrewStatus::places))
                 .distinct()
                 .toList();
         MemoryBudget.hold((long) BYTES_PER_PAIR * places.size() * places.size()
@@ -155,7 +155,7 @@ class PlanRegion {
             return Optional.of(new Answer.UnderWay());
         }
         Today today = day.today();
-        List<CrewStatus> before = of(region, day.crewStatuses(today));
+        List<CrewStatus> before = of(region, day.crewStatuses(today, region.otherCrewIds()));
         if (!coversAllPlaces(matrix, before)) {
             return Optional.empty();
         }
@@ -174,7 +174,7 @@ class PlanRegion {
         jobs.lockJobCreation();
         crews.lockAllExcept(region.otherCrewIds());
         Today afterLock = day.today();
-        List<CrewStatus> onDuty = day.crewStatuses(afterLock);
+        List<CrewStatus> onDuty = day.crewStatuses(afterLock, region.otherCrewIds());
         List<CrewStatus> statuses = of(region, onDuty);
         if (!coversAllPlaces(matrix, statuses)) {
             return Optional.empty();
@@ -194,10 +194,7 @@ class PlanRegion {
             DayPlan corrected = search(changed, start, afterLock, SECOND_SEARCH_SHARE, request.isStopping());
             unplanned = savePlan.save(corrected, changed, region, afterLock, request.retimesOverdue());
         }
-        if (onDuty.stream()
-                .map(status -> status.crew().id())
-                .anyMatch(id ->
-                        !region.crewIds().contains(id) && !region.otherCrewIds().contains(id))) {
+        if (onDuty.size() > statuses.size()) {
             // A crew has come on duty since the regions were formed, and the next plan may have work for it.
             jobs.reconsider();
         }
@@ -215,7 +212,7 @@ class PlanRegion {
     private PlanningInput build(Region region, List<CrewStatus> statuses, TravelTimeMatrix matrix, Today today) {
         Set<UUID> jobIds = new HashSet<>(region.placeByJobId().keySet());
         statuses.forEach(status -> status.live().forEach(stop -> jobIds.add(stop.jobId())));
-        return buildProblem.build(statuses, day.dueJobs(today, jobIds::contains), matrix, today);
+        return buildProblem.build(statuses, day.dueJobs(today, jobIds), matrix, today);
     }
 
     /// Maps an index of the earlier list to that of the same id in the later one, or to -1.

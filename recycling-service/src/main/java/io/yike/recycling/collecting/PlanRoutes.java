@@ -127,8 +127,8 @@ public class PlanRoutes {
 
     private List<Region> regions() {
         Today today = day.today();
-        List<CrewStatus> statuses = day.crewStatuses(today);
-        List<DueJob> due = day.dueJobs(today, _ -> true);
+        List<CrewStatus> statuses = day.crewStatuses(today, Set.of());
+        List<DueJob> due = day.dueJobs(today, null);
         Regions.Division division = buildProblem.divide(statuses, due, today, PlanRegion.MAX_PLACES);
         List<UnplannedJob> leftOut = division.leftOut().stream()
                 .map(one -> new UnplannedJob(due.get(one.job()).job().id(), SavePlan.unplannedReason(one, statuses)))

@@ -117,8 +117,10 @@ class ReadCollectionDay {
 
     /// Returns the status of each crew on duty. A crew is not on duty if its shift has ended, if it is too late in
     /// starting it, or on its day off.
-    List<CrewStatus> crewStatuses(Today today) {
-        List<Crew> all = crews.listCrews();
+    ///
+    /// @param omittedCrewIds crews that are not read
+    List<CrewStatus> crewStatuses(Today today, Set<UUID> omittedCrewIds) {
+        List<Crew> all = crews.listCrews().stream().filter(crew -> !omittedCrewIds.contains(crew.id())).toList();
         Map<UUID, LocalDate> days = Crew.days(all, today.now(), settings.zone());
         Map<UUID, Coordinate> plants = crews.listPlants().stream().collect(Collectors.toMap(Plant::id, Plant::place));
         Map<UUID, Crews.ShiftState> shifts = crews.shifts(days);
@@ -152,9 +154,11 @@ class ReadCollectionDay {
         return statuses;
     }
 
-    /// Returns those due jobs whose id passes the test, most urgent first.
-    List<DueJob> dueJobs(Today today, Predicate<UUID> isWanted) {
-        List<CollectionJob> due = jobs.listDue(today.now(), today.city().ends(), isWanted);
+    /// Returns the due jobs, most urgent first.
+    ///
+    /// @param jobIds null for all
+    List<DueJob> dueJobs(Today today, @Nullable Set<UUID> jobIds) {
+        List<CollectionJob> due = jobs.listDue(today.now(), today.city().ends(), jobIds);
         Map<UUID, RecyclingPoint> pointsById = points.find(due.stream()
                 .flatMap(job -> Stream.ofNullable(job.pointId()))
                 .distinct()

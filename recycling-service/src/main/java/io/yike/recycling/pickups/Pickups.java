@@ -320,7 +320,7 @@ public class Pickups {
                 .single();
     }
 
-    /// Makes the collecting loop plan the pickup again. Stops are locked before pickups, so the caller cannot drop the
+    /// Has the pickup planned again. Stops are locked before pickups, so the caller cannot drop the
     /// stop itself.
     void markForReplanning(UUID pickupId) {
         jdbc.sql("UPDATE pickup SET needs_replanning = true WHERE pickup_id = :id")

@@ -104,7 +104,7 @@ class BinsController implements BinsApi {
         return respondWithJobs(bin);
     }
 
-    /// Shows the next visit and the causes at once, which the collecting loop would update a moment later.
+    /// Shows the next visit and the causes at once, which the background job would update a moment later.
     private ResponseEntity<RecyclingPointJson> respondWithJobs(Bin bin) {
         jobs.run();
         return respond(bin);

@@ -62,7 +62,7 @@ class MaterialsController implements MaterialsApi {
             throw Wire.unprocessable(
                     "too_many_materials", "A city has at most " + Materials.MAX + " materials", "materialCode");
         }
-        // The caller's next read then has the bins' days and jobs, without waiting for the collecting loop.
+        // The caller's next read then has the bins' days and jobs, without waiting for the background job.
         jobs.run();
         return ResponseEntity.ok(json(material, materials.countBins()));
     }
