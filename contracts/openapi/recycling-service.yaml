@@ -1436,7 +1436,7 @@ paths:
       operationId: importRecyclingList
       summary: Import recycling points or bulky items from a file
       description: |-
-        Role `operator`. Imports a CSV file, a workbook or GeoJSON in one transaction. Columns are found by their headings and content. Missing rows and empty cells remove nothing, so importing a file again has no effect. The limits are 16 MB, 20,000 rows, 20,000 bins and 2,000 items.
+        Role `operator`. Imports a CSV file, a workbook or GeoJSON in one transaction. Columns are found by their headings and content. Missing rows and empty cells remove nothing, so importing a file again has no effect. The limits are 16 MB, 20,000 rows, 20,000 bins and 2,000 items. The bins' visit days and jobs follow within a few seconds.
 
         A dry run returns the `questions` that the file leaves open, and assumes their first options. An import without a needed answer fails with 400, and lists the options.
 
