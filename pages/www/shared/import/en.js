@@ -166,7 +166,6 @@ export default {
     unit_out_of_service: 'The unit is marked as damaged or retired',
     date_invalid: 'A date is not readable',
     loan_dates_invalid: 'The loan starts in the future, or its due day is not possible',
-    too_many_loans: 'Beyond 2,000 new loans. Import the file again',
     above_heading: 'Above the headings',
     repeated_heading: 'Repeats the headings',
     note: 'A total or note',

@@ -168,7 +168,6 @@ export default {
     unit_out_of_service: 'A unidade está marcada como danificada ou retirada',
     date_invalid: 'Uma data é ilegível',
     loan_dates_invalid: 'O empréstimo começa no futuro, ou a devolução não é possível',
-    too_many_loans: 'Acima de 2000 novos empréstimos. Importe de novo o ficheiro',
     above_heading: 'Acima do cabeçalho',
     repeated_heading: 'Repete o cabeçalho',
     note: 'Total ou nota',

@@ -163,7 +163,6 @@ export default {
     unit_out_of_service: '该工具已标记为损坏或停用',
     date_invalid: '日期无法识别',
     loan_dates_invalid: '借出日期晚于今天，或应还日期不合理',
-    too_many_loans: '超出单次 2000 条的上限，请再导入一次',
     above_heading: '在表头上方',
     repeated_heading: '重复的表头',
     note: '合计或备注',

@@ -10,9 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /// Tests the imports of borrowers and of running loans.
 class LendingImportsIT extends AtTheToolShed {
+
+    @Autowired
+    private TransactionTemplate transactions;
 
     private ApiResponse upload(String listAndQuery, String file) {
         return keeper.post(shed.path + "/imports/" + listAndQuery, file, "text/csv");
@@ -120,6 +125,43 @@ class LendingImportsIT extends AtTheToolShed {
     }
 
     @Test
+    void theLoansOfOneFileMoveAndThenDelayAReservation() {
+        UUID drills = facility.items("D", 2);
+        UUID first = reserve(UUID.randomUUID(), drills, 1);
+        UUID saws = facility.items("S", 3);
+        UUID second = reserve(UUID.randomUUID(), saws, 1);
+        String file = Stream.of("D-0", "D-1", "S-0", "S-1")
+                .map(label -> "%s,Lin,%s,%s\n".formatted(label, day(-1), day(5)))
+                .collect(Collectors.joining("", "Label,Borrower,Date out,Due\n", ""));
+
+        assertThat(outcome(upload("loans", file))).isEqualTo("4 0 0");
+
+        events.await("booking.delayed.v1", first);
+        assertThat(keeper.get(path(second)).text("/lines/0/units/0/unitId"))
+                .isEqualTo(unitsOf(saws).get(2));
+    }
+
+    /// PostgreSQL has only a few thousand advisory locks, and an import lends to more borrowers than that.
+    @Test
+    void aRowOfABorrowerTakesNoAdvisoryLock() {
+        UUID loan = shed.lend(shed.unit(), Map.of());
+
+        Integer locks = transactions.execute(transaction -> {
+            transaction.setRollbackOnly();
+            jdbc.sql("""
+                            insert into booking select copy.* from booking,
+                                jsonb_populate_record(booking, jsonb_build_object('id', gen_random_uuid())) as copy
+                            where booking.id = :id
+                            """).param("id", loan).update();
+            return jdbc.sql("select count(*) from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()")
+                    .query(Integer.class)
+                    .single();
+        });
+
+        assertThat(locks).isZero();
+    }
+
+    @Test
     void readsAChineseRegister() {
         facility.items("D", 2);
 
@@ -149,7 +191,7 @@ class LendingImportsIT extends AtTheToolShed {
 
     @Test
     void importsALibrarysLists() {
-        int count = 400;
+        int count = 1_100;
         ok(upload(
                 "tools",
                 IntStream.range(0, count)

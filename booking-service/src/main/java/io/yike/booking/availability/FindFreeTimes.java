@@ -8,6 +8,7 @@ import io.yike.booking.availability.domain.WallClock;
 import io.yike.booking.facilities.Resources;
 import io.yike.booking.facilities.domain.Facility;
 import io.yike.booking.facilities.domain.Resource;
+import io.yike.booking.facilities.domain.Rules;
 import io.yike.kit.time.Span;
 import java.time.Clock;
 import java.time.Duration;
@@ -52,6 +53,14 @@ public class FindFreeTimes {
                 facility.zone(), facility.hours(), resource.profile().rules(), resources.blackouts(resource.id()));
     }
 
+    /// Like [#terms(Facility, Resource)], without a query.
+    ///
+    /// @param related the resource's parent rooms and parts, by id; those that are missing here are ignored
+    public static TimeConstraints terms(Facility facility, Resource resource, Map<UUID, Resource> related) {
+        return new TimeConstraints(
+                facility.zone(), facility.hours(), resource.profile().rules(), blackouts(resource, related));
+    }
+
     /// Returns the spans in which this quantity of the resource can be booked, earliest first.
     @Transactional(readOnly = true)
     public List<Span> free(Facility facility, RequestedResource requested, Span within) {
@@ -91,43 +100,71 @@ public class FindFreeTimes {
     @Transactional(readOnly = true)
     public Map<UUID, List<Span>> freeByResource(Facility facility, List<Resource> all, Span within) {
         Map<UUID, List<Span>> free = new HashMap<>();
-        timesByResource(facility, all, all, 1, within).forEach((id, times) -> free.put(id, times.free()));
+        timesByResource(
+                        List.of(new Selection(facility, all, within)),
+                        all.stream().collect(Collectors.toMap(Resource::id, resource -> resource)),
+                        1)
+                .forEach((id, times) -> free.put(id, times.free()));
         return free;
     }
 
     /// A resource's time constraints and its free spans.
     public record Times(TimeConstraints terms, List<Span> free) {}
 
-    /// Returns the constraints and free spans of some of a facility's resources, by resource id.
+    /// Some resources of a facility, and the period in which their free times are wanted.
+    public record Selection(Facility facility, List<Resource> resources, Span within) {}
+
+    /// All that decides the free times of one of a facility's resources. Most tools of a library share it.
+    private record Situation(Rules rules, List<Span> blackouts, List<Integer> units, List<List<Span>> taken) {
+
+        Situation(TimeConstraints terms, List<Pool> pools) {
+            this(
+                    terms.rules(),
+                    terms.blackouts(),
+                    pools.stream().map(Pool::units).toList(),
+                    pools.stream().map(Pool::taken).toList());
+        }
+    }
+
+    /// Returns the constraints and free spans of the selected resources, by resource id.
     ///
-    /// @param all the selected resources, with their parent rooms and parts
-    /// @param selected the resources to compute
+    /// @param selections at least one
+    /// @param related the parent rooms and parts of the selected resources, by id
     /// @param quantity the number of units needed at the same time
     @Transactional(readOnly = true)
-    public Map<UUID, Times> timesByResource(
-            Facility facility, List<Resource> all, List<Resource> selected, int quantity, Span within) {
+    public Map<UUID, Times> timesByResource(List<Selection> selections, Map<UUID, Resource> related, int quantity) {
         Instant now = clock.instant();
-        Map<UUID, Resource> byId = all.stream().collect(Collectors.toMap(Resource::id, resource -> resource));
         Map<UUID, List<UUID>> leaves = new HashMap<>();
-        selected.forEach(resource -> leaves.put(resource.id(), indivisiblePartIds(resource, byId)));
+        selections.stream()
+                .flatMap(selection -> selection.resources().stream())
+                .forEach(resource -> leaves.put(resource.id(), indivisiblePartIds(resource, related)));
         Set<UUID> allLeaves = leaves.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         Map<UUID, Integer> unitCountByResource = occupancy.units(allLeaves);
+        List<Span> periods =
+                Span.union(selections.stream().map(Selection::within).toList());
         Map<UUID, List<Span>> claimedSpansByResource = occupancy.claimedSpans(
-                allLeaves, within.widened(LONGEST_BUFFERS, LONGEST_BUFFERS), now.plus(settings.overdueFor()), null);
+                allLeaves,
+                new Span(periods.getFirst().start(), periods.getLast().end()).widened(LONGEST_BUFFERS, LONGEST_BUFFERS),
+                now.plus(settings.overdueFor()),
+                null);
         Map<UUID, Times> times = new HashMap<>();
-        for (Resource resource : selected) {
-            List<Pool> pools = leaves.getOrDefault(resource.id(), List.of()).stream()
-                    .map(leaf -> new Pool(
-                            leaf,
-                            unitCountByResource.getOrDefault(leaf, 0),
-                            quantity,
-                            claimedSpansByResource.getOrDefault(leaf, List.of())))
-                    .toList();
-            TimeConstraints terms = new TimeConstraints(
-                    facility.zone(), facility.hours(), resource.profile().rules(), blackouts(resource, byId));
-            times.put(
-                    resource.id(),
-                    new Times(terms, resource.retired() ? List.of() : FreeTimes.of(terms, pools, within, now)));
+        for (Selection selection : selections) {
+            Map<Situation, List<Span>> known = new HashMap<>();
+            for (Resource resource : selection.resources()) {
+                List<Pool> pools = leaves.getOrDefault(resource.id(), List.of()).stream()
+                        .map(leaf -> new Pool(
+                                leaf,
+                                unitCountByResource.getOrDefault(leaf, 0),
+                                quantity,
+                                claimedSpansByResource.getOrDefault(leaf, List.of())))
+                        .toList();
+                TimeConstraints terms = terms(selection.facility(), resource, related);
+                List<Span> free = resource.retired()
+                        ? List.of()
+                        : known.computeIfAbsent(
+                                new Situation(terms, pools), _ -> FreeTimes.of(terms, pools, selection.within(), now));
+                times.put(resource.id(), new Times(terms, free));
+            }
         }
         return times;
     }

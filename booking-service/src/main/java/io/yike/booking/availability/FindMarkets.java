@@ -13,13 +13,13 @@ import io.yike.kit.time.Span;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -65,61 +65,74 @@ public class FindMarkets {
     }
 
     private List<Market> near(NearbyResources.@Nullable Place place, Duration ahead, int limit) {
-        List<Market> markets = new ArrayList<>();
-        Set<UUID> seenFacilityIds = new HashSet<>();
         Instant now = clock.instant();
-        for (NearbyResources.Match match : nearby.listStalls(place, new Span(now, now.plus(ahead)))) {
-            if (markets.size() < limit && seenFacilityIds.add(match.facilityId())) {
-                find(match.facilityId(), match.metres(), ahead).ifPresent(markets::add);
-            }
-        }
-        return markets;
+        Map<UUID, Candidate> candidates = new LinkedHashMap<>();
+        nearby.listStalls(place, new Span(now, now.plus(ahead)))
+                .forEach(match ->
+                        candidates.putIfAbsent(match.facilityId(), new Candidate(match.facilityId(), match.metres())));
+        return candidates.values().stream()
+                .gather(Gatherers.windowFixed(limit))
+                .flatMap(batch -> markets(batch, ahead).stream())
+                .limit(limit)
+                .toList();
     }
 
     /// Returns the facility's market with its dates within the period `ahead`. Empty if it has no stalls or no
     /// such date.
     public Optional<Market> at(UUID facilityId, Duration ahead) {
-        return find(facilityId, null, ahead);
+        return markets(List.of(new Candidate(facilityId, null)), ahead).stream().findFirst();
     }
 
-    private Optional<Market> find(UUID facilityId, @Nullable Integer metres, Duration ahead) {
-        return facilities
-                .find(facilityId)
-                .filter(facility -> !facility.retired())
-                .map(facility -> new Market(facility, metres, dates(facility, ahead)))
-                .filter(market -> !market.dates().isEmpty());
-    }
+    private record Candidate(UUID facilityId, @Nullable Integer metres) {}
 
-    private List<Market.Date> dates(Facility facility, Duration ahead) {
+    /// How the stalls of some facilities are used.
+    private record Usage(
+            Map<UUID, Integer> unitCountByStall,
+            Map<UUID, List<Span>> claimedSpansByStall,
+            Map<UUID, List<StallRequests.Sign>> signsByFacility,
+            Map<UUID, List<Span>> waitingListSpansByFacility) {}
+
+    /// Returns the markets of those candidates that have a date, in their order.
+    private List<Market> markets(List<Candidate> candidates, Duration ahead) {
         Instant now = clock.instant();
         Span searchSpan = new Span(now, now.plus(ahead));
+        Map<UUID, Facility> facilitiesById = facilities.findAll(
+                candidates.stream().map(Candidate::facilityId).toList());
+        List<Resource> stalls = resources.listStalls(facilitiesById.keySet()).stream()
+                .filter(stall -> !stall.retired())
+                .toList();
+        List<UUID> ids = stalls.stream().map(Resource::id).toList();
+        Span withOpenings = searchSpan.widened(A_DAY, A_DAY);
+        Usage usage = new Usage(
+                occupancy.units(ids),
+                occupancy.claimedSpans(ids, withOpenings.widened(A_DAY, A_DAY), now, null),
+                requests.approvedSigns(facilitiesById.keySet(), ids, now),
+                requests.waitingListSpans(facilitiesById.keySet(), ids));
+        return candidates.stream()
+                .flatMap(candidate -> Stream.ofNullable(facilitiesById.get(candidate.facilityId()))
+                        .map(facility ->
+                                new Market(facility, candidate.metres(), dates(facility, stalls, usage, searchSpan))))
+                .filter(market -> !market.dates().isEmpty())
+                .toList();
+    }
+
+    private static List<Market.Date> dates(Facility facility, List<Resource> allStalls, Usage usage, Span searchSpan) {
+        Instant now = searchSpan.start();
         // The searched span is widened, so that a market that is under way keeps its real start time.
         List<Span> openings = facility.hours().openings(searchSpan.widened(A_DAY, A_DAY), facility.zone()).stream()
                 .filter(searchSpan::overlaps)
                 .toList();
-        List<Resource> stalls = openings.isEmpty()
-                ? List.of()
-                : resources.list(facility.id()).stream()
-                        .filter(resource -> resource.isStall() && !resource.retired())
-                        .toList();
-        if (stalls.isEmpty()) {
-            return List.of();
-        }
-        List<UUID> ids = stalls.stream().map(Resource::id).toList();
-        Map<UUID, Integer> unitCountByStall = occupancy.units(ids);
-        Span coveringSpan =
-                new Span(openings.getFirst().start(), openings.getLast().end());
-        Map<UUID, List<Span>> claimedSpansByStall =
-                occupancy.claimedSpans(ids, coveringSpan.widened(A_DAY, A_DAY), now, null);
-        List<StallRequests.Sign> signs = requests.approvedSigns(facility.id(), ids, now);
-        List<Span> waitingListSpans = requests.waitingListSpans(facility.id(), ids);
+        List<Resource> stalls = allStalls.stream()
+                .filter(stall -> stall.facilityId().equals(facility.id()))
+                .toList();
+        List<StallRequests.Sign> signs = usage.signsByFacility().getOrDefault(facility.id(), List.of());
+        List<Span> waitingListSpans = usage.waitingListSpansByFacility().getOrDefault(facility.id(), List.of());
         return openings.stream()
                 .map(span -> new Market.Date(
                         span,
                         stalls.stream()
-                                .flatMap(stall -> stallAvailability(
-                                        facility, stall, pool(stall, unitCountByStall, claimedSpansByStall), span, now)
-                                        .stream())
+                                .flatMap(stall ->
+                                        stallAvailability(facility, stall, pool(stall, usage), span, now).stream())
                                 .toList(),
                         (int) waitingListSpans.stream().filter(span::overlaps).count(),
                         signs.stream()
@@ -131,13 +144,12 @@ public class FindMarkets {
                 .toList();
     }
 
-    private static Pool pool(
-            Resource stall, Map<UUID, Integer> unitCountByStall, Map<UUID, List<Span>> claimedSpansByStall) {
+    private static Pool pool(Resource stall, Usage usage) {
         return new Pool(
                 stall.id(),
-                unitCountByStall.getOrDefault(stall.id(), 0),
+                usage.unitCountByStall().getOrDefault(stall.id(), 0),
                 1,
-                claimedSpansByStall.getOrDefault(stall.id(), List.of()));
+                usage.claimedSpansByStall().getOrDefault(stall.id(), List.of()));
     }
 
     /// Returns the total and free numbers of one kind of stall during a span. Empty if no such stall is in service

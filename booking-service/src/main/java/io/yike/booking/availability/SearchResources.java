@@ -1,5 +1,6 @@
 package io.yike.booking.availability;
 
+import io.yike.booking.availability.FindFreeTimes.Selection;
 import io.yike.booking.availability.FindFreeTimes.Times;
 import io.yike.booking.availability.domain.FreeTimes;
 import io.yike.booking.availability.domain.LoanCalendar;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,48 +146,54 @@ public class SearchResources {
 
     /// Returns the candidates that are free at the wanted time, in their order.
     private List<Found> available(List<NearbyResources.Match> batch, Search search) {
-        Map<UUID, Resource> byId =
-                resources
-                        .findAll(batch.stream()
-                                .map(NearbyResources.Match::resourceId)
-                                .toList())
-                        .stream()
-                        .collect(Collectors.toMap(Resource::id, Function.identity()));
-        Map<UUID, FacilityMatches> byFacility = new HashMap<>();
-        byId.values().stream()
-                .collect(Collectors.groupingBy(Resource::facilityId))
-                .forEach((id, selected) -> byFacility.put(id, loadFacility(id, selected, search)));
         Span begin = search.begin();
-        List<Found> found = new ArrayList<>();
-        for (NearbyResources.Match match : batch) {
-            FacilityMatches atFacility = Objects.requireNonNull(byFacility.get(match.facilityId()));
-            Resource resource = Objects.requireNonNull(byId.get(match.resourceId()));
-            if (begin == null) {
-                found.add(new Found(atFacility.facility(), resource, match.metres(), null));
-            } else {
-                Times times = Objects.requireNonNull(atFacility.times().get(resource.id()));
-                firstFittingSpan(times, begin, search.length())
-                        .ifPresent(free -> found.add(new Found(atFacility.facility(), resource, match.metres(), free)));
-            }
+        Map<UUID, Facility> facilitiesById = new HashMap<>(facilities.findAll(
+                batch.stream().map(NearbyResources.Match::facilityId).toList()));
+        // A booking starts while its facility is open.
+        facilitiesById
+                .values()
+                .removeIf(facility -> begin != null
+                        && facility.hours().openings(begin, facility.zone()).isEmpty());
+        List<NearbyResources.Match> open = batch.stream()
+                .filter(match -> facilitiesById.containsKey(match.facilityId()))
+                .toList();
+        if (open.isEmpty()) {
+            return List.of();
         }
-        return found;
+        Map<UUID, Resource> byId = resources.findWithRelatedRooms(
+                open.stream().map(NearbyResources.Match::resourceId).toList());
+        List<Found> candidates = open.stream()
+                .map(match -> new Found(
+                        Objects.requireNonNull(facilitiesById.get(match.facilityId())),
+                        Objects.requireNonNull(byId.get(match.resourceId())),
+                        match.metres(),
+                        null))
+                .toList();
+        if (begin == null) {
+            return candidates;
+        }
+        List<Selection> selections =
+                candidates.stream()
+                        .collect(Collectors.groupingBy(found -> found.facility().id()))
+                        .values()
+                        .stream()
+                        .map(ofFacility -> select(
+                                ofFacility.getFirst().facility(),
+                                ofFacility.stream().map(Found::resource).toList(),
+                                begin,
+                                search.length()))
+                        .toList();
+        Map<UUID, Times> times = findFreeTimes.timesByResource(selections, byId, search.quantity());
+        return candidates.stream()
+                .flatMap(found -> firstFittingSpan(
+                        Objects.requireNonNull(times.get(found.resource().id())), begin, search.length())
+                        .map(free -> new Found(found.facility(), found.resource(), found.metres(), free))
+                        .stream())
+                .toList();
     }
 
-    /// A facility with the free times of its candidates, which are empty if the search names no time.
-    private record FacilityMatches(Facility facility, Map<UUID, Times> times) {}
-
-    private FacilityMatches loadFacility(UUID facilityId, List<Resource> selected, Search search) {
-        Facility facility = facilities.find(facilityId).orElseThrow();
-        Span begin = search.begin();
-        if (begin == null) {
-            return new FacilityMatches(facility, Map.of());
-        }
-        Map<UUID, Resource> related = new HashMap<>();
-        if (selected.stream()
-                .anyMatch(room -> room.parentId() != null || !room.parts().isEmpty())) {
-            resources.listRooms(facilityId).forEach(room -> related.put(room.id(), room));
-        }
-        selected.forEach(resource -> related.put(resource.id(), resource));
+    /// Selects the resources for a period that holds their longest booking with the latest wanted start.
+    private static Selection select(Facility facility, List<Resource> selected, Span begin, @Nullable Duration length) {
         LoanCalendar calendar = LoanCalendar.of(facility);
         Instant end = selected.stream()
                 .flatMap(
@@ -196,13 +202,9 @@ public class SearchResources {
                 .distinct()
                 .map(days -> calendar.dueAfter(calendar.dayOf(begin.end()), days))
                 .reduce(
-                        WallClock.end(begin.end(), longestBookingLength(selected, search.length()), facility.zone()),
+                        WallClock.end(begin.end(), longestBookingLength(selected, length), facility.zone()),
                         BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()));
-        Span within = new Span(begin.start(), end);
-        return new FacilityMatches(
-                facility,
-                findFreeTimes.timesByResource(
-                        facility, List.copyOf(related.values()), selected, search.quantity(), within));
+        return new Selection(facility, selected, new Span(begin.start(), end));
     }
 
     private static Duration longestBookingLength(List<Resource> selected, @Nullable Duration requested) {

@@ -61,6 +61,9 @@ class CalendarFeeds {
 
     private static final int MAX_LINKS = 200;
 
+    /// A calendar with more entries loses its earliest ones.
+    private static final String LATEST_ENTRIES = "order by during_start desc, id desc limit 10000";
+
     private final JdbcClient jdbc;
 
     CalendarFeeds(JdbcClient jdbc) {
@@ -118,11 +121,12 @@ class CalendarFeeds {
     /// Returns a resident's bookings that end after `from`, except expired, cancelled and refused ones.
     public List<FeedBooking> bookingsOfResident(UUID residentId, Instant from) {
         return jdbc.sql(SELECT_BOOKINGS + "where resident_id = :id and upper(during) > :from and" + NOT_DISCARDED
-                        + "order by during_start, id")
+                        + LATEST_ENTRIES)
                 .param("id", residentId)
                 .param("from", Row.utc(from))
                 .query(Row.to(CalendarFeeds::feedBooking))
-                .list();
+                .list()
+                .reversed();
     }
 
     /// Returns the bookings of a resource, of its parent rooms and of its parts.
@@ -139,18 +143,21 @@ class CalendarFeeds {
                             and upper(during) > :from and exists (
                             select from booking_line line where line.booking_id = booking.id
                                 and line.resource_id in (select id from within union select id from ancestors)) and
-                        """ + NOT_DISCARDED + "order by during_start, id")
+                        """ + NOT_DISCARDED + LATEST_ENTRIES)
                 .param("id", resourceId)
                 .param("from", Row.utc(from))
                 .query(Row.to(CalendarFeeds::feedBooking))
-                .list();
+                .list()
+                .reversed();
     }
 
-    /// Returns all bookings of a facility that overlap the span.
-    public List<FeedBooking> bookingsOfFacility(UUID facilityId, Span span) {
+    /// Returns the first bookings of a facility that overlap the span.
+    public List<FeedBooking> bookingsOfFacility(UUID facilityId, Span span, int limit) {
         return jdbc.sql(SELECT_BOOKINGS + """
-                        where booking.facility_id = :id and upper(during) > :start and lower(during) < :end order by during_start, id
+                        where booking.facility_id = :id and upper(during) > :start and lower(during) < :end
+                        order by during_start, id limit :limit
                         """)
+                .param("limit", limit)
                 .param("id", facilityId)
                 .param("start", Row.utc(span.start()))
                 .param("end", Row.utc(span.end()))

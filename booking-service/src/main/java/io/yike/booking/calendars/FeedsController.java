@@ -16,6 +16,7 @@ import io.yike.contracts.booking.model.NewCalendarJson;
 import io.yike.contracts.booking.model.ResourceAvailabilityJson;
 import io.yike.contracts.booking.model.ResourceKindJson;
 import io.yike.kit.idempotency.Idempotency;
+import io.yike.kit.page.Capped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
@@ -48,6 +49,7 @@ class FeedsController implements FeedsApi {
     private static final Duration CALENDAR_HISTORY = Duration.ofDays(30);
     private static final Duration FEED_HORIZON = Duration.ofDays(7);
     private static final Duration LONGEST_EXPORT = Duration.ofDays(400);
+    private static final int MAX_EXPORTED_BOOKINGS = 50_000;
     private static final int TTL_SECONDS = 60;
     private static final MediaType CALENDAR = MediaType.parseMediaType("text/calendar;charset=UTF-8");
     private static final MediaType CSV = MediaType.parseMediaType("text/csv;charset=UTF-8");
@@ -250,9 +252,14 @@ class FeedsController implements FeedsApi {
         if (span.length().compareTo(LONGEST_EXPORT) > 0) {
             throw Refusals.unprocessable("range_too_large", "The time range is too long", "until");
         }
+        var exported = Capped.of(MAX_EXPORTED_BOOKINGS, limit -> feeds.bookingsOfFacility(facilityId, span, limit));
+        if (exported.isCut()) {
+            throw Refusals.unprocessable(
+                    "range_too_large", "The time range has more than " + MAX_EXPORTED_BOOKINGS + " bookings", "until");
+        }
         var file =
                 new StringBuilder(Csv.header("booking", "start", "end", "what", "people", "state", "resident", "name"));
-        feeds.bookingsOfFacility(facilityId, span)
+        exported.items()
                 .forEach(booked -> file.append(Csv.row(
                         booked.bookingId(),
                         localTime.format(booked.span().start()),

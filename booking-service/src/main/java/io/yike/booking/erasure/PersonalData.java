@@ -60,6 +60,11 @@ public class PersonalData {
                 .param("id", residentId)
                 .query(Row.to(row -> row.integer("locked")))
                 .single();
+        // A transaction that has locked the resident's borrower record adds rows without the lock above.
+        jdbc.sql("""
+                        select facility_id from member where resident_id = :id and borrower_since is not null
+                        order by facility_id for no key update
+                        """).param("id", residentId).query(UUID.class).list();
         jdbc.sql(
                         "insert into forgotten (digest, at) values (sha256(uuid_send(:id::uuid)), :now) on conflict do nothing")
                 .param("id", residentId)

@@ -8,6 +8,7 @@ import io.yike.kit.page.Cursor;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Stores borrowers, which are the rows of `member` that a facility created for people itself.
 @Repository
@@ -55,19 +57,35 @@ public class Borrowers {
         public static final OpenBookings NONE = new OpenBookings(0, 0, 0);
     }
 
-    /// Adds a borrower under a new id. No other method makes a member a borrower, so a keeper cannot attach a phone
-    /// number to an account.
+    /// Returns a borrower with a new id, for [#addAll]. No other method makes a member a borrower, so a keeper cannot
+    /// attach a phone number to an account.
+    public Borrower newBorrower(UUID facilityId, Borrower.Details details, List<String> groups) {
+        return new Borrower(
+                facilityId, ids.next(), details, groups, false, clock.instant().truncatedTo(ChronoUnit.MICROS));
+    }
+
+    /// Adds a borrower under a new id.
     public Borrower add(UUID facilityId, Borrower.Details details) {
-        return save(
-                jdbc.sql("""
-                        insert into member (facility_id, resident_id, groups, name, phone, number, borrower_since)
-                        values (:facilityId, :id, '{}', :name, :phone, :number, :now)
-                        returning *
-                        """)
-                        .param("facilityId", facilityId)
-                        .param("id", ids.next())
-                        .param("now", Row.utc(clock.instant())),
-                details);
+        Borrower borrower = newBorrower(facilityId, details, List.of());
+        addAll(List.of(borrower));
+        return borrower;
+    }
+
+    /// Stores the results of [#newBorrower].
+    public void addAll(List<Borrower> added) {
+        try {
+            jdbc.sql("""
+                            insert into member (facility_id, resident_id, groups, name, phone, number, borrower_since)
+                            select "facilityId", "residentId", groups, details ->> 'name', details ->> 'phone',
+                                details ->> 'number', "createdAt"
+                            from json_to_recordset(:rows::json) as added ("facilityId" uuid, "residentId" uuid,
+                                groups text[], details json, "createdAt" timestamptz)
+                            """)
+                    .param("rows", JsonMapper.shared().writeValueAsString(added))
+                    .update();
+        } catch (DuplicateKeyException duplicate) {
+            throw new NumberTaken(duplicate);
+        }
     }
 
     /// Changes the details of a locked borrower, and the name on the bookings that had the former one.
@@ -81,17 +99,14 @@ public class Borrowers {
                 .param("name", details.name())
                 .param("former", borrower.details().name())
                 .update();
-        return save(
-                jdbc.sql("""
-                        update member set name = :name, phone = :phone, number = :number
-                        where facility_id = :facilityId and resident_id = :id
-                        returning *
-                        """).param("facilityId", borrower.facilityId()).param("id", borrower.residentId()), details);
-    }
-
-    private static Borrower save(JdbcClient.StatementSpec statement, Borrower.Details details) {
         try {
-            return statement
+            return jdbc.sql("""
+                            update member set name = :name, phone = :phone, number = :number
+                            where facility_id = :facilityId and resident_id = :id
+                            returning *
+                            """)
+                    .param("facilityId", borrower.facilityId())
+                    .param("id", borrower.residentId())
                     .param("name", details.name())
                     .param("phone", details.phone())
                     .param("number", details.number())

@@ -15,6 +15,7 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,17 @@ public class Facilities {
                 .param("id", facilityId)
                 .query(Row.to(Facilities::facility))
                 .optional();
+    }
+
+    /// Returns these facilities by id.
+    public Map<UUID, Facility> findAll(Collection<UUID> facilityIds) {
+        return jdbc
+                .sql(COLUMNS + "where id = any(:ids)")
+                .param("ids", facilityIds.stream().distinct().toArray(UUID[]::new))
+                .query(Row.to(Facilities::facility))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Facility::id, facility -> facility));
     }
 
     /// Returns one page, newest first.

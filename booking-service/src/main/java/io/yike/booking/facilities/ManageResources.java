@@ -8,9 +8,11 @@ import io.yike.kit.id.Ids;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,10 +71,19 @@ public class ManageResources {
 
     @Transactional
     public Creation create(Facility facility, Kind kind, @Nullable UUID parentId, Resource.Profile profile) {
+        return create(facility, kind, parentId, profile, new HashSet<>());
+    }
+
+    /// Creates one of many resources. Checking a hall locks all its parts, so it is done once for each hall.
+    ///
+    /// @param checkedHalls the rooms that this transaction has found free to gain parts; added to here
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Creation create(
+            Facility facility, Kind kind, @Nullable UUID parentId, Resource.Profile profile, Set<UUID> checkedHalls) {
         Instant now = clock.instant();
         if (parentId != null) {
             resources.lockInventory(facility.id());
-            Optional<ParentRefusal> refusal = findRefusal(facility.id(), kind, parentId);
+            Optional<ParentRefusal> refusal = findRefusal(facility.id(), kind, parentId, checkedHalls);
             if (refusal.isPresent()) {
                 return new Creation.Denied(refusal.get());
             }
@@ -87,7 +98,10 @@ public class ManageResources {
     }
 
     /// A booking of a hall claims the parts that the hall had then, so its parts cannot change while it is booked.
-    private Optional<ParentRefusal> findRefusal(UUID facilityId, Kind kind, UUID parentId) {
+    private Optional<ParentRefusal> findRefusal(UUID facilityId, Kind kind, UUID parentId, Set<UUID> checkedHalls) {
+        if (kind == Kind.ROOM && checkedHalls.contains(parentId)) {
+            return Optional.empty();
+        }
         Optional<Resource> parent =
                 resources.find(parentId).filter(it -> it.facilityId().equals(facilityId));
         if (parent.isEmpty()) {
@@ -96,9 +110,11 @@ public class ManageResources {
         if (kind != Kind.ROOM || parent.get().kind() != Kind.ROOM) {
             return Optional.of(ParentRefusal.PARENT_NOT_A_ROOM);
         }
-        return resources.lockAndCheckBooked(parentId, clock.instant())
-                ? Optional.of(ParentRefusal.PARENT_HAS_BOOKINGS)
-                : Optional.empty();
+        if (resources.lockAndCheckBooked(parentId, clock.instant())) {
+            return Optional.of(ParentRefusal.PARENT_HAS_BOOKINGS);
+        }
+        checkedHalls.add(parentId);
+        return Optional.empty();
     }
 
     /// Checks whether a room can leave its hall and join another, and keeps that true until the transaction ends.
@@ -119,7 +135,7 @@ public class ManageResources {
         }
         return Stream.of(parentId, room.parentId())
                 .filter(Objects::nonNull)
-                .flatMap(hall -> findRefusal(room.facilityId(), room.kind(), hall).stream())
+                .flatMap(hall -> findRefusal(room.facilityId(), room.kind(), hall, new HashSet<>()).stream())
                 .findFirst();
     }
 

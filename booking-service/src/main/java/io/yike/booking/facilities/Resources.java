@@ -17,14 +17,20 @@ import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.sql.SQLException;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -38,9 +44,10 @@ public class Resources {
     private static final String COLUMNS = """
             select resource.*, rates::text as rate_list, blackouts::text as blackout_list,
                 resource.retired or (select facility.retired from facility where facility.id = facility_id) as is_retired,
-                array(select part.id from resource part where part.parent_id = resource.id order by part.id) as part_ids,
-                (select json_agg(unit order by unit.code collate pg_c_utf8) from unit
-                    where unit.resource_id = resource.id and unit.code is not null) as units
+                array(select part.id from resource part
+                    where resource.kind = 'room' and part.parent_id = resource.id order by part.id) as part_ids,
+                array(select concat_ws(' ', unit.id, condition, unit.retired::text, code) from unit
+                    where unit.resource_id = resource.id and code is not null) as units
             from resource
             """;
 
@@ -72,27 +79,74 @@ public class Resources {
 
     /// Returns all rows of this repository that belong to the facility, ordered by name.
     public List<Resource> list(UUID facilityId) {
-        return jdbc.sql(COLUMNS
-                        + "where facility_id = :facilityId order by lower(normalize(name, nfd) collate pg_c_utf8), id")
+        return byName(jdbc.sql(COLUMNS + "where facility_id = :facilityId")
                 .param("facilityId", facilityId)
                 .query(Row.to(this::resource))
-                .list();
+                .list());
+    }
+
+    /// Sorts here, because the database would sort thousands of these wide rows on disk.
+    private static List<Resource> byName(List<Resource> all) {
+        Map<String, Resource> sorted = new TreeMap<>();
+        for (Resource resource : all) {
+            String name = Normalizer.normalize(resource.profile().name(), Normalizer.Form.NFD);
+            sorted.put(name.toLowerCase(Locale.ROOT) + '\0' + resource.id(), resource);
+        }
+        return List.copyOf(sorted.values());
     }
 
     /// Returns the resources with these ids, in no order.
-    public List<Resource> findAll(List<UUID> resourceIds) {
+    public List<Resource> findAll(Collection<UUID> resourceIds) {
         return jdbc.sql(COLUMNS + "where id = any(:ids)")
                 .param("ids", resourceIds.toArray(UUID[]::new))
                 .query(Row.to(this::resource))
                 .list();
     }
 
-    /// Returns the facility's rooms, in no order.
-    public List<Resource> listRooms(UUID facilityId) {
-        return jdbc.sql(COLUMNS + "where facility_id = :facilityId and kind = 'room'")
-                .param("facilityId", facilityId)
+    /// Returns the resources by id. If one is a hall or a part, all rooms of its facility are added, because their
+    /// blackouts and bookings may affect it.
+    public Map<UUID, Resource> findWithRelatedRooms(Collection<UUID> resourceIds) {
+        Map<UUID, Resource> found = new HashMap<>();
+        findAll(resourceIds).forEach(resource -> found.put(resource.id(), resource));
+        UUID[] withHalls = found.values().stream()
+                .filter(room -> room.parentId() != null || !room.parts().isEmpty())
+                .map(Resource::facilityId)
+                .distinct()
+                .toArray(UUID[]::new);
+        if (withHalls.length > 0) {
+            jdbc.sql(COLUMNS + "where facility_id = any(:ids) and kind = 'room'")
+                    .param("ids", withHalls)
+                    .query(Row.to(this::resource))
+                    .list()
+                    .forEach(room -> found.putIfAbsent(room.id(), room));
+        }
+        return found;
+    }
+
+    /// Returns the stalls of these facilities, ordered by name.
+    public List<Resource> listStalls(Collection<UUID> facilityIds) {
+        return byName(jdbc
+                .sql(COLUMNS + "where facility_id = any(:ids) and :stall = any(features)")
+                .param("ids", facilityIds.toArray(UUID[]::new))
+                .param("stall", Resource.STALL)
                 .query(Row.to(this::resource))
-                .list();
+                .list()
+                .stream()
+                .filter(Resource::isStall)
+                .toList());
+    }
+
+    /// Returns the ids of the resources that these units belong to, by unit id. Other facilities' units are left out.
+    public Map<UUID, UUID> idsByUnit(UUID facilityId, Collection<UUID> unitIds) {
+        return jdbc
+                .sql(
+                        "select id, resource_id from unit where id = any(:ids) and facility_id = :facilityId and code is not null")
+                .param("ids", unitIds.toArray(UUID[]::new))
+                .param("facilityId", facilityId)
+                .query(Row.to(row -> Map.entry(row.uuid("id"), row.uuid("resource_id"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// Whether the photo is on a resource that is in service and not limited to a group.
@@ -169,9 +223,10 @@ public class Resources {
 
     /// Retires a room's own unit if the room has parts, so that bookings claim only those, and restores it otherwise.
     public void updateOwnUnit(UUID roomId) {
-        jdbc.sql("update unit set retired = exists (select from resource where parent_id = :id) where id = :id")
-                .param("id", roomId)
-                .update();
+        jdbc.sql("""
+                        update unit set retired = not retired
+                        where id = :id and retired <> exists (select from resource where parent_id = :id)
+                        """).param("id", roomId).update();
     }
 
     /// Saves an edit with optimistic locking.
@@ -338,18 +393,20 @@ public class Resources {
         return Duration.ofMinutes(row.integer(column));
     }
 
+    /// Reads the units from plain texts, which the database builds three times as fast as JSON.
     private static List<Unit> units(Row row) throws SQLException {
         UUID resourceId = row.uuid("id");
         UUID facilityId = row.uuid("facility_id");
-        return row.children("units")
-                .map(unit -> new Unit(
-                        UUID.fromString(unit.path("id").asString()),
+        return row.texts("units").stream()
+                .map(unit -> unit.split(" ", 4))
+                .map(fields -> new Unit(
+                        UUID.fromString(fields[0]),
                         resourceId,
                         facilityId,
-                        unit.path("code").asString(),
-                        WireValues.constant(
-                                Condition.class, unit.path("condition").asString()),
-                        unit.path("retired").asBoolean()))
+                        fields[3],
+                        WireValues.constant(Condition.class, fields[1]),
+                        Boolean.parseBoolean(fields[2])))
+                .sorted(Comparator.comparing(Unit::code))
                 .toList();
     }
 
@@ -428,7 +485,7 @@ public class Resources {
 
     /// Selects a room with its parent rooms and its parts. For items, it selects only the resource itself.
     public List<Resource> relatedRooms(UUID resourceId) {
-        return jdbc.sql(RELATED_ROOMS + COLUMNS + "where id in (select id from related) order by id")
+        return jdbc.sql(RELATED_ROOMS + COLUMNS + "where id = any(array(select id from related)) order by id")
                 .param("id", resourceId)
                 .query(Row.to(this::resource))
                 .list();
@@ -458,7 +515,7 @@ public class Resources {
         return jdbc.sql(RELATED_ROOMS + """
                         select lower(span) as span_start, upper(span) as span_end
                         from resource, unnest(blackouts) as span
-                        where id in (select id from related) order by 1
+                        where id = any(array(select id from related)) order by 1
                         """)
                 .param("id", resourceId)
                 .query(Row.to(row -> Ranges.span(row, "span")))

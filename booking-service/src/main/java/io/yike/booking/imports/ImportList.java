@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -25,11 +26,13 @@ public class ImportList {
     private final Map<String, ListKind> kinds;
     private final Resources resources;
     private final TransactionTemplate transaction;
+    private final JdbcClient jdbc;
 
-    ImportList(List<ListKind> kinds, Resources resources, TransactionTemplate transaction) {
+    ImportList(List<ListKind> kinds, Resources resources, TransactionTemplate transaction, JdbcClient jdbc) {
         this.kinds = kinds.stream().collect(Collectors.toMap(ListKind::name, Function.identity()));
         this.resources = resources;
         this.transaction = transaction;
+        this.jdbc = jdbc;
     }
 
     /// What an import changed, or would change.
@@ -54,6 +57,7 @@ public class ImportList {
                     status.setRollbackOnly();
                 }
                 resources.lockInventory(facility.id());
+                planForGrowingTables();
                 try {
                     return kind.save(facility, file);
                 } catch (IOException refusal) {
@@ -63,5 +67,13 @@ public class ImportList {
         } catch (UncheckedIOException refusal) {
             throw Objects.requireNonNull(refusal.getCause());
         }
+    }
+
+    /// PostgreSQL keeps a plan that scans a small table, also while this transaction makes the table large. The check
+    /// of each new row's references would then read all earlier rows. Planning anew for each row costs as much as
+    /// storing it, so the plans are made once, with indexes.
+    private void planForGrowingTables() {
+        jdbc.sql("set local enable_seqscan = off; set local jit = off; discard plans")
+                .update();
     }
 }

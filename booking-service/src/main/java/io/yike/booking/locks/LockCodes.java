@@ -3,12 +3,12 @@ package io.yike.booking.locks;
 import io.yike.booking.facilities.Ranges;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.step.LeasedSteps;
-import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -41,24 +41,21 @@ public class LockCodes {
         this.sendBefore = settings.sendBefore();
     }
 
-    /// Schedules sending the booking's current code to the locks of its resources. A lock holds few codes, so the code
+    /// Schedules sending the bookings' current codes to the locks of their resources. A lock holds few codes, so a code
     /// is sent only shortly before it is needed.
-    public void setAll(UUID bookingId, Span valid, Instant now) {
-        Instant needed = valid.start().minus(sendBefore);
-        Instant due = needed.isAfter(now) ? needed : now;
+    public void setAll(Collection<UUID> bookingIds, Instant now) {
         jdbc.sql("""
                         insert into lock_code (booking_id, number, resource_id, lock_id, valid, state, step_due_at)
-                        select code.booking_id, code.number, resource.id, resource.lock_id, tstzrange(:start, :end),
-                            'setting', :due
-                        from access_code code, resource
-                        where code.booking_id = :id and not code.revoked and resource.lock_id is not null
-                            and (resource.id in (select resource_id from booking_line where booking_id = :id)
-                                or resource.id in (select resource_id from claim where booking_id = :id and active))
+                        select code.booking_id, code.number, resource.id, resource.lock_id, code.valid, 'setting',
+                            greatest(:now, lower(code.valid) - make_interval(secs => :sendBefore))
+                        from access_code code join resource on resource.id = any(array(
+                            select resource_id from booking_line where booking_id = code.booking_id
+                            union select resource_id from claim where booking_id = code.booking_id and active))
+                        where code.booking_id = any(:ids) and not code.revoked and resource.lock_id is not null
                         """)
-                .param("id", bookingId)
-                .param("start", Row.utc(valid.start()))
-                .param("end", Row.utc(valid.end()))
-                .param("due", Row.utc(due))
+                .param("ids", bookingIds.toArray(UUID[]::new))
+                .param("now", Row.utc(now))
+                .param("sendBefore", sendBefore.toSeconds())
                 .update();
         steps.ifAvailable(LeasedSteps::wakeAfterCommit);
     }

@@ -7,7 +7,11 @@ import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -36,45 +40,65 @@ public class AccessCodes {
         this.codeCipher = codeCipher;
     }
 
-    /// Issues a new code for the booking, and revokes its previous one.
-    public void issue(UUID bookingId, UUID facilityId, Span valid) {
-        revoke(bookingId);
-        for (int i = 0; i < MAX_TRIES; i++) {
-            String code = KeypadCodes.draw(random);
-            int rows = jdbc.sql("""
-                            insert into access_code (booking_id, number, facility_id, digest, sealed, valid, revoked)
-                            values (:bookingId, 1 + (select count(*) from access_code where booking_id = :bookingId),
-                                :facilityId, :digest, :sealed, tstzrange(:start, :end), false)
-                            on conflict do nothing
-                            """)
-                    .param("bookingId", bookingId)
-                    .param("facilityId", facilityId)
-                    .param("digest", codeCipher.digest(facilityId, code))
-                    .param("sealed", codeCipher.encrypt(bookingId, code))
-                    .param("start", Row.utc(valid.start()))
-                    .param("end", Row.utc(valid.end()))
-                    .update();
-            if (rows == 1) {
-                return;
+    /// Issues a code for each of the facility's bookings. Their previous codes must be revoked.
+    ///
+    /// @param validities when each code is valid, by booking id
+    public void issue(UUID facilityId, Map<UUID, Span> validities) {
+        Map<UUID, Span> lacking = new LinkedHashMap<>(validities);
+        for (int tries = 0; !lacking.isEmpty(); tries++) {
+            if (tries == MAX_TRIES) {
+                throw new IllegalStateException("No unused access code is left at " + facilityId);
             }
+            drawCodes(facilityId, lacking).forEach(lacking::remove);
         }
-        throw new IllegalStateException("No unused access code is left at " + facilityId);
+    }
+
+    /// Draws a code for each booking, and returns the bookings whose code was unused.
+    private List<UUID> drawCodes(UUID facilityId, Map<UUID, Span> validities) {
+        List<byte[]> digests = new ArrayList<>();
+        List<byte[]> sealed = new ArrayList<>();
+        for (UUID bookingId : validities.keySet()) {
+            String code = KeypadCodes.draw(random);
+            digests.add(codeCipher.digest(facilityId, code));
+            sealed.add(codeCipher.encrypt(bookingId, code));
+        }
+        return jdbc.sql("""
+                        insert into access_code (booking_id, number, facility_id, digest, sealed, valid, revoked)
+                        select id, 1 + (select count(*) from access_code where booking_id = drawn.id), :facilityId,
+                            digest, sealed, tstzrange(start_at, end_at), false
+                        from unnest(:ids::uuid[], :digests::bytea[], :sealed::bytea[], :starts::timestamptz[],
+                            :ends::timestamptz[]) as drawn (id, digest, sealed, start_at, end_at)
+                        on conflict do nothing
+                        returning booking_id
+                        """)
+                .param("facilityId", facilityId)
+                .param("ids", validities.keySet().toArray(UUID[]::new))
+                .param("digests", digests.toArray(byte[][]::new))
+                .param("sealed", sealed.toArray(byte[][]::new))
+                .param(
+                        "starts",
+                        validities.values().stream()
+                                .map(valid -> valid.start().toString())
+                                .toArray(String[]::new))
+                .param(
+                        "ends",
+                        validities.values().stream()
+                                .map(valid -> valid.end().toString())
+                                .toArray(String[]::new))
+                .query(Row.to(row -> row.uuid("booking_id")))
+                .list();
     }
 
     /// Gives the booking's code the next number and keeps its digits, so that it can be sent to other locks.
     ///
-    /// @return when the code is valid; empty if the booking has none
-    public Optional<Span> renumber(UUID bookingId) {
+    /// @return false if the booking has no code
+    public boolean renumber(UUID bookingId) {
         return jdbc.sql("""
                         with former as (
                             update access_code set revoked = true where booking_id = :id and not revoked returning *)
                         insert into access_code (booking_id, number, facility_id, digest, sealed, valid, revoked)
                         select booking_id, number + 1, facility_id, digest, sealed, valid, false from former
-                        returning lower(valid) as valid_start, upper(valid) as valid_end
-                        """)
-                .param("id", bookingId)
-                .query(Row.to(row -> Ranges.span(row, "valid")))
-                .optional();
+                        """).param("id", bookingId).update() > 0;
     }
 
     /// Revokes the booking's code, if it has one.

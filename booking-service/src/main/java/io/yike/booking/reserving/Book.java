@@ -220,10 +220,7 @@ public class Book {
             return new Decision.Denied(
                     new Taken(event == BookingEvent.HELD ? nextFreeTimes(resolved, request.span(), null) : List.of()));
         }
-        bookings.add(booking, event);
-        if (isByDays) {
-            loans.markByDays(booking.id());
-        }
+        bookings.add(List.of(new Bookings.NewBooking(List.of(new Decision.Changed(booking, event)), isByDays)));
         if (destination != null) {
             visits.add(Visit.planned(booking.id(), facility, destination));
         }

@@ -27,6 +27,9 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -107,15 +110,14 @@ public class BookingConsequences {
             case InUse _ -> {
                 deadlines.clear(NO_SHOW, id);
                 deadlines.clear(ReassignUnits.LATE, id);
-                deadlines.set(END, id, booking.span().end());
-                scheduleReturnReminder(booking);
+                scheduleEnd(booking, isLoan(booking));
                 if (event == BookingEvent.CHANGED) {
                     issueCode(booking);
                 }
             }
             case Overdue _ -> {
                 revokeCode(booking);
-                scheduleReturnReminder(booking);
+                scheduleEnd(booking, isLoan(booking));
             }
             case Ended ended -> {
                 settle(booking, ended);
@@ -143,11 +145,16 @@ public class BookingConsequences {
         }
     }
 
-    private void scheduleReturnReminder(Booking booking) {
-        RemindBorrower.nextReminder(booking, clock.instant())
-                .filter(_ -> isLoan(booking))
-                .ifPresent(
-                        due -> deadlines.set(RemindBorrower.KIND, booking.id().toString(), due));
+    /// Sets the deadlines of a booking that has started: its end, unless it is overdue, and a loan's next reminder.
+    void scheduleEnd(Booking booking, boolean isLoan) {
+        String id = booking.id().toString();
+        if (booking.state() instanceof InUse) {
+            deadlines.set(END, id, booking.span().end());
+        }
+        if (isLoan) {
+            RemindBorrower.nextReminder(booking, clock.instant())
+                    .ifPresent(due -> deadlines.set(RemindBorrower.KIND, id, due));
+        }
     }
 
     /// Whether the booking is for something that a borrower takes away.
@@ -238,10 +245,17 @@ public class BookingConsequences {
         if (counterPayments.isUnpaid(booking)) {
             return;
         }
-        Span valid = booking.span().widened(settings.codeBefore(), Duration.ZERO);
-        lockCodes.revokeAll(booking.id(), clock.instant());
-        codes.issue(booking.id(), booking.facilityId(), valid);
-        lockCodes.setAll(booking.id(), valid, clock.instant());
+        revokeCode(booking);
+        issueCodes(booking.facilityId(), List.of(booking));
+    }
+
+    /// Issues the access codes of a facility's paid bookings that have none.
+    void issueCodes(UUID facilityId, List<Booking> paid) {
+        Map<UUID, Span> validities = paid.stream()
+                .collect(Collectors.toMap(
+                        Booking::id, booking -> booking.span().widened(settings.codeBefore(), Duration.ZERO)));
+        codes.issue(facilityId, validities);
+        lockCodes.setAll(validities.keySet(), clock.instant());
     }
 
     public void revokeCode(Booking booking) {

@@ -51,6 +51,33 @@ final class BookingRows {
                 row.instant("created_at"));
     }
 
+    /// Returns the values that a new booking is stored with.
+    static Map<String, @Nullable Object> newRow(Booking booking, boolean isByDays) {
+        Consent consent = booking.consent();
+        Map<String, @Nullable Object> row = charges(booking);
+        row.put("id", booking.id());
+        row.put("facilityId", booking.facilityId());
+        row.put("residentId", booking.residentId());
+        row.put("residentName", booking.residentName());
+        row.put("sign", booking.sign());
+        row.put("isVisit", booking.isVisit());
+        row.put("byDays", isByDays);
+        row.put("start", booking.span().start());
+        row.put("end", booking.span().end());
+        row.put("people", booking.people());
+        row.put("state", booking.state().wireValue());
+        row.put("heldUntil", booking.state().findDeadline().orElse(null));
+        row.put("begunAt", booking.state() instanceof BookingState.Begun begun ? begun.since() : null);
+        row.put("version", booking.version());
+        row.put("bookedBy", booking.bookedBy());
+        row.put("consent", consent == null ? null : WireValues.wireValue(consent.by()));
+        row.put("consentedAt", consent == null ? null : consent.at());
+        row.put("createdAt", booking.createdAt());
+        row.put("resources", booking.lines().stream().map(Line::resourceId).toList());
+        row.put("quantities", booking.lines().stream().map(Line::quantity).toList());
+        return row;
+    }
+
     /// Returns the parameters for the columns of the booking's charges.
     static Map<String, @Nullable Object> charges(Booking booking) {
         Charges charges = booking.charges();

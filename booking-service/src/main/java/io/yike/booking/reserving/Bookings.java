@@ -1,10 +1,11 @@
 package io.yike.booking.reserving;
 
+import io.yike.booking.facilities.Ranges;
 import io.yike.booking.reserving.domain.Booking;
-import io.yike.booking.reserving.domain.Booking.Consent;
 import io.yike.booking.reserving.domain.BookingEvent;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.ChangeReason;
+import io.yike.booking.reserving.domain.Decision;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
@@ -13,6 +14,7 @@ import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +22,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Stores bookings, and writes their events to the outbox in the same transaction.
 @Repository
@@ -70,6 +73,14 @@ public class Bookings {
                 .optional();
     }
 
+    /// Returns the bookings with these ids, in id order.
+    public List<Booking> findAll(Collection<UUID> bookingIds) {
+        return jdbc.sql(COLUMNS + "where id = any(:ids) order by id")
+                .param("ids", bookingIds.toArray(UUID[]::new))
+                .query(Row.to(BookingRows::booking))
+                .list();
+    }
+
     /// Finds the booking and locks it until the transaction ends.
     ///
     /// A second statement reads it after the lock is granted, so that it sees the previous lock holder's changes.
@@ -80,6 +91,14 @@ public class Bookings {
                 .optional()
                 .isPresent();
         return exists ? find(bookingId) : Optional.empty();
+    }
+
+    /// Locks the bookings in id order until the transaction ends.
+    void lockAll(Collection<UUID> bookingIds) {
+        jdbc.sql("select id from booking where id = any(:ids) order by id for no key update")
+                .param("ids", bookingIds.toArray(UUID[]::new))
+                .query(UUID.class)
+                .list();
     }
 
     /// Returns one page, newest first.
@@ -145,10 +164,7 @@ public class Bookings {
                 .param("facilityId", facilityId)
                 .query(Row.to(row -> row.uuid("id")))
                 .list();
-        return jdbc.sql(COLUMNS + "where id = any(:ids) order by id")
-                .param("ids", ids.toArray(UUID[]::new))
-                .query(Row.to(BookingRows::booking))
-                .list();
+        return findAll(ids);
     }
 
     /// Returns the newest bookings with this desk code.
@@ -163,12 +179,18 @@ public class Bookings {
                 .orElse(List.of());
     }
 
-    /// Returns the bookings that have not ended and end after a time, earliest first.
-    List<Booking> listOpenAfter(Instant after) {
+    /// Returns the bookings that end after a time, and are in use until one of the periods or are to come in one,
+    /// earliest first.
+    List<Booking> listOpenIn(List<Span> periods, Instant after) {
         return jdbc.sql(COLUMNS + """
                         where state in ('held', 'requested', 'confirmed', 'in_use') and upper(during) >= :after
+                            and (upper(during) <@ (select :periods::tstzmultirange)
+                                or state <> 'in_use' and during && (select :periods::tstzmultirange)
+                                or present_start is not null
+                                    and tstzrange(present_start, present_end) && (select :periods::tstzmultirange))
                         order by lower(during), id
                         """)
+                .param("periods", Ranges.multirange(periods))
                 .param("after", Row.utc(after))
                 .query(Row.to(BookingRows::booking))
                 .list();
@@ -182,49 +204,47 @@ public class Bookings {
                 .list();
     }
 
-    /// Inserts a new booking, and publishes that it is held or offered.
-    public void add(Booking booking, BookingEvent event) {
-        Consent consent = booking.consent();
-        jdbc.sql("""
-                        insert into booking (id, facility_id, resident_id, resident_name, during, people, state, held_until, version,
-                            booked_by, consent, consented_at, currency, fee, deposit, refund_hours, refund_amounts, created_at,
-                            sign, is_visit)
-                        values (:id, :facilityId, :residentId, :residentName, tstzrange(:start, :end), :people, :state, :heldUntil,
-                            :version, :bookedBy, :consent, :consentedAt, :currency, :fee, :deposit, :refundHours,
-                            :refundAmounts, :createdAt, :sign, :isVisit)
-                        """)
-                .param("id", booking.id())
-                .param("facilityId", booking.facilityId())
-                .param("residentId", booking.residentId())
-                .param("residentName", booking.residentName())
-                .param("sign", booking.sign())
-                .param("isVisit", booking.isVisit())
-                .param("start", Row.utc(booking.span().start()))
-                .param("end", Row.utc(booking.span().end()))
-                .param("people", booking.people())
-                .param("state", booking.state().wireValue())
-                .param(
-                        "heldUntil",
-                        WireValues.timeOrNull(booking.state().findDeadline().orElse(null)))
-                .param("version", booking.version())
-                .param("bookedBy", booking.bookedBy())
-                .param("consent", consent == null ? null : WireValues.wireValue(consent.by()))
-                .param("consentedAt", consent == null ? null : Row.utc(consent.at()))
-                .params(BookingRows.charges(booking))
-                .param("createdAt", Row.utc(booking.createdAt()))
-                .update();
-        for (int line = 0; line < booking.lines().size(); line++) {
-            jdbc.sql("""
-                            insert into booking_line (booking_id, line, resource_id, quantity)
-                            values (:bookingId, :line, :resourceId, :quantity)
-                            """)
-                    .param("bookingId", booking.id())
-                    .param("line", line)
-                    .param("resourceId", booking.lines().get(line).resourceId())
-                    .param("quantity", booking.lines().get(line).quantity())
-                    .update();
+    /// A new booking with the steps that it has taken, the first of which holds or offers it.
+    ///
+    /// @param isByDays whether it is a loan that was booked by its first day
+    record NewBooking(List<Decision.Changed> steps, boolean isByDays) {
+
+        Booking booking() {
+            return steps.getLast().booking();
         }
-        publish(booking, event);
+    }
+
+    /// Inserts new bookings in their last state, and publishes each of their steps.
+    void add(List<NewBooking> added) {
+        jdbc.sql("""
+                        with added as (
+                            select * from json_to_recordset(:rows::json) as added (id uuid, "facilityId" uuid,
+                                "residentId" uuid, "residentName" text, start timestamptz, "end" timestamptz, people int,
+                                state text, "heldUntil" timestamptz, "begunAt" timestamptz, version bigint,
+                                "bookedBy" text, consent text, "consentedAt" timestamptz, currency text, fee bigint,
+                                deposit bigint, "refundHours" int[], "refundAmounts" bigint[], "createdAt" timestamptz,
+                                sign text, "isVisit" boolean, "byDays" boolean, resources uuid[], quantities int[])),
+                        added_booking as (
+                            insert into booking (id, facility_id, resident_id, resident_name, during, people, state,
+                                held_until, begun_at, paid_until, version, booked_by, consent, consented_at, currency, fee,
+                                deposit, refund_hours, refund_amounts, created_at, sign, is_visit, by_days)
+                            select id, "facilityId", "residentId", "residentName", tstzrange(start, "end"), people, state,
+                                "heldUntil", "begunAt", case when "begunAt" is not null then "end" end, version,
+                                "bookedBy", consent, "consentedAt", currency, fee, deposit, "refundHours",
+                                "refundAmounts", "createdAt", sign, "isVisit", "byDays"
+                            from added)
+                        insert into booking_line (booking_id, line, resource_id, quantity)
+                        select id, number - 1, resource_id, quantity
+                        from added, unnest(resources, quantities) with ordinality as line (resource_id, quantity, number)
+                        """)
+                .param(
+                        "rows",
+                        JsonMapper.shared()
+                                .writeValueAsString(added.stream()
+                                        .map(each -> BookingRows.newRow(each.booking(), each.isByDays()))
+                                        .toList()))
+                .update();
+        added.forEach(each -> each.steps().forEach(step -> publish(step.booking(), step.event())));
     }
 
     /// Inserts a series and assigns the bookings to it.

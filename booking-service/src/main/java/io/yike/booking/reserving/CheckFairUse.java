@@ -119,8 +119,7 @@ class CheckFairUse {
     private Optional<Violation> findUnitLimitViolation(Candidate candidate, Resource resource) {
         return resource.unitsPerResident().flatMap(limit -> {
             List<UUID> counted = resource.isStall()
-                    ? resources.list(resource.facilityId()).stream()
-                            .filter(Resource::isStall)
+                    ? resources.listStalls(Set.of(resource.facilityId())).stream()
                             .map(Resource::id)
                             .toList()
                     : List.of(resource.id());

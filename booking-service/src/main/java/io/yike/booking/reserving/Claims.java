@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -79,13 +80,19 @@ public class Claims {
         }
         Map<UUID, Instant> dueTimes = dueTimesOfShortClaims(resourceIds);
         return stored.stream()
-                .map(claim -> {
-                    Instant due = dueTimes.get(claim.id());
-                    return due != null && due.isAfter(claim.blocked().end())
-                            ? claim.withSpan(new Span(claim.blocked().start(), due))
-                            : claim;
-                })
+                .map(claim -> lastingUntil(claim, dueTimes.getOrDefault(claim.id(), Instant.MIN)))
                 .toList();
+    }
+
+    /// Returns a handed-out claim that is not stored yet as [#active] will return it.
+    static Claim asActive(Claim out, Instant due, Instant now, Instant backAt) {
+        return lastingUntil(pinIfEnded(out, now, backAt), due);
+    }
+
+    private static Claim lastingUntil(Claim claim, Instant end) {
+        return end.isAfter(claim.blocked().end())
+                ? claim.withSpan(new Span(claim.blocked().start(), end))
+                : claim;
     }
 
     /// Returns when the units are due whose claims end before that, by claim id. The claim of a loan that was recorded
@@ -114,18 +121,16 @@ public class Claims {
                 .query(Row.to(Claims::claim))
                 .list()
                 .stream()
-                .map(claim -> claim.blocked().end().isAfter(now) ? claim : pinEnded(claim, backAt))
+                .map(claim -> pinIfEnded(claim, now, backAt))
                 .toList();
     }
 
     /// Pins an ended claim to its unit. If the unit is still handed out, the claim is extended until `backAt`.
-    private static Claim pinEnded(Claim claim, Instant backAt) {
-        if (!claim.out()) {
-            return claim.handedOut();
+    private static Claim pinIfEnded(Claim claim, Instant now, Instant backAt) {
+        if (claim.blocked().end().isAfter(now)) {
+            return claim;
         }
-        return claim.blocked().end().isBefore(backAt)
-                ? claim.withSpan(new Span(claim.blocked().start(), backAt))
-                : claim;
+        return claim.out() ? lastingUntil(claim, backAt) : claim.handedOut();
     }
 
     /// Returns the active claims of a booking.
@@ -156,14 +161,14 @@ public class Claims {
         if (!claims.isEmpty()) {
             jdbc.sql("""
                             insert into claim (id, booking_id, line, resource_id, unit_id, blocked, active)
-                            select id, :bookingId, line, resource_id, unit_id, tstzrange(start_at, end_at), true
+                            select id, booking_id, line, resource_id, unit_id, tstzrange(start_at, end_at), true
                             from unnest(:ids::uuid[], :lines::int[], :resources::uuid[], :units::uuid[],
-                                :starts::timestamptz[], :ends::timestamptz[])
-                                as added (id, line, resource_id, unit_id, start_at, end_at)
+                                :starts::timestamptz[], :ends::timestamptz[], :bookings::uuid[])
+                                as added (id, line, resource_id, unit_id, start_at, end_at, booking_id)
                             order by unit_id
                             """)
                     .params(columns(claims))
-                    .param("bookingId", claims.iterator().next().bookingId())
+                    .param("bookings", claims.stream().map(Claim::bookingId).toArray(UUID[]::new))
                     .update();
         }
     }
@@ -239,25 +244,36 @@ public class Claims {
                 .collect(Collectors.toMap(UnitOf::unitId, UnitOf::resourceId));
     }
 
+    /// A claim whose unit is handed out.
+    ///
+    /// @param id the id of the hand-over
+    record HandOut(UUID id, Claim claim, Instant at) {}
+
     /// Records that the claim's unit is handed out.
     public void handOut(UUID handoverId, Claim claim, Instant now, String actor) {
+        handOut(List.of(new HandOut(handoverId, claim, now)), actor);
+    }
+
+    void handOut(List<HandOut> all, String actor) {
         jdbc.sql("""
-                        insert into possession (unit_id, claim_id, booking_id, since)
-                        values (:unitId, :claimId, :bookingId, :now)
-                        """)
-                .param("unitId", claim.unitId())
-                .param("claimId", claim.id())
-                .param("bookingId", claim.bookingId())
-                .param("now", Row.utc(now))
-                .update();
-        jdbc.sql("""
+                        with given as (
+                            select * from unnest(:ids::uuid[], :claims::uuid[], :bookings::uuid[], :units::uuid[],
+                                :times::timestamptz[]) as given (id, claim_id, booking_id, unit_id, at)),
+                        possessed as (
+                            insert into possession (unit_id, claim_id, booking_id, since)
+                            select unit_id, claim_id, booking_id, at from given)
                         insert into handover (id, booking_id, unit_id, what, condition, missing_parts, at, by_whom)
-                        select :id, :bookingId, id, 'out', condition, '{}', :now, :byWhom from unit where id = :unitId
+                        select id, booking_id, unit_id, 'out', (select condition from unit where unit.id = unit_id), '{}',
+                            at, :byWhom
+                        from given
                         """)
-                .param("id", handoverId)
-                .param("bookingId", claim.bookingId())
-                .param("unitId", claim.unitId())
-                .param("now", Row.utc(now))
+                .param("ids", all.stream().map(HandOut::id).toArray(UUID[]::new))
+                .param("claims", all.stream().map(each -> each.claim().id()).toArray(UUID[]::new))
+                .param(
+                        "bookings",
+                        all.stream().map(each -> each.claim().bookingId()).toArray(UUID[]::new))
+                .param("units", all.stream().map(each -> each.claim().unitId()).toArray(UUID[]::new))
+                .param("times", all.stream().map(each -> each.at().toString()).toArray(String[]::new))
                 .param("byWhom", actor)
                 .update();
     }
@@ -342,6 +358,14 @@ public class Claims {
                                 where unit.resource_id = claim.resource_id and not retired and condition <> 'damaged'
                                     and not exists (select from possession where possession.unit_id = unit.id)))
                         """).param("id", bookingId).query(Boolean.class).single();
+    }
+
+    /// Returns those of the units that have come back from any loan.
+    public Set<UUID> everReturned(Collection<UUID> unitIds) {
+        return jdbc.sql("select distinct unit_id from handover where unit_id = any(:ids) and what = 'back'")
+                .param("ids", unitIds.toArray(UUID[]::new))
+                .query(Row.to(row -> row.uuid("unit_id")))
+                .set();
     }
 
     /// Whether the unit has come back from a loan with this start, or from one with this end if the start is unknown.

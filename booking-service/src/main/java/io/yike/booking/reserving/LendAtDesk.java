@@ -11,7 +11,6 @@ import io.yike.booking.facilities.domain.Borrower;
 import io.yike.booking.facilities.domain.Facility;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Rules;
-import io.yike.booking.facilities.domain.Unit;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingEvent;
 import io.yike.booking.reserving.domain.BookingRefusal;
@@ -30,12 +29,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -47,9 +50,11 @@ public class LendAtDesk {
     /// A loan is priced from the next multiple of this, so that its price holds while the keeper takes the cash.
     private static final Duration PRICE_STEP = Duration.ofMinutes(15);
 
+    /// The most loans that one statement stores, so that it ends well within the statement timeout.
+    private static final int BATCH_SIZE = 1_000;
+
     private final Resources resources;
     private final Bookings bookings;
-    private final Loans loans;
     private final Claims claims;
     private final CheckFairUse checkFairUse;
     private final FindFreeTimes findFreeTimes;
@@ -64,7 +69,6 @@ public class LendAtDesk {
     LendAtDesk(
             Resources resources,
             Bookings bookings,
-            Loans loans,
             Claims claims,
             CheckFairUse checkFairUse,
             FindFreeTimes findFreeTimes,
@@ -77,7 +81,6 @@ public class LendAtDesk {
             Book book) {
         this.resources = resources;
         this.bookings = bookings;
-        this.loans = loans;
         this.claims = claims;
         this.checkFairUse = checkFairUse;
         this.findFreeTimes = findFreeTimes;
@@ -113,57 +116,107 @@ public class LendAtDesk {
         }
     }
 
-    /// Lends the units in this order, and returns what became of each.
-    @Transactional(propagation = Propagation.MANDATORY)
-    public List<Lending> lend(Facility facility, Borrower borrower, List<DeskLoan> wanted, String actor) {
-        Set<UUID> toolIds = wanted.stream()
-                .flatMap(loan -> findUnit(facility, loan).stream())
-                .map(Unit::resourceId)
-                .collect(Collectors.toSet());
-        if (wanted.stream().anyMatch(loan -> loan.startedAt() != null)) {
-            // The bookings that may be delayed come before the units in the lock order.
-            claims.active(toolIds, clock.instant(), Instant.EPOCH).stream()
-                    .filter(claim -> !claim.out())
-                    .map(Claim::bookingId)
-                    .distinct()
-                    .sorted()
-                    .forEach(bookings::findLocked);
+    /// A unit for a borrower whose record the caller has locked.
+    public record Request(Borrower borrower, DeskLoan loan) {}
+
+    /// A loan that is decided, and not stored yet.
+    private record NewLoan(Bookings.NewBooking steps, Placement placement) {
+
+        Booking booking() {
+            return steps.booking();
         }
-        Map<UUID, List<UUID>> units = claims.lockUnits(toolIds);
+    }
+
+    /// A locked tool, with the loans that are decided so far.
+    private static final class Stock {
+
+        private final Resource tool;
+        private final Set<UUID> usableUnits;
+        private DeskAllocation allocation;
+
+        Stock(Resource tool, DeskAllocation allocation) {
+            this.tool = tool;
+            this.usableUnits = Set.copyOf(allocation.units());
+            this.allocation = allocation;
+        }
+    }
+
+    /// Lends the units in this order, and returns what became of each. Earlier loans are stored together, so their
+    /// statements do not grow with each loan.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public List<Lending> lend(Facility facility, List<Request> requests, String actor) {
+        List<UUID> unitIds =
+                requests.stream().map(request -> request.loan().unitId()).toList();
+        Map<UUID, Stock> stockByUnit = lock(
+                facility,
+                unitIds,
+                requests.stream().anyMatch(request -> request.loan().startedAt() != null));
+        Set<UUID> out = new HashSet<>(claims.bookingIdsByUnit(unitIds).keySet());
+        List<NewLoan> unsaved = new ArrayList<>();
         List<Lending> results = new ArrayList<>();
-        for (DeskLoan loan : wanted) {
-            Optional<Resource> tool = findUnit(facility, loan)
-                    .flatMap(unit -> resources.find(unit.resourceId()))
-                    .filter(Resource::isLent);
+        for (Request request : requests) {
+            Stock stock = stockByUnit.get(request.loan().unitId());
             results.add(
-                    tool.isEmpty()
+                    stock == null
                             ? new Lending.NotLent(new BookingRefusal.UnitUnknown(results.size()))
-                            : lend(
-                                    facility,
-                                    borrower,
-                                    tool.get(),
-                                    units.getOrDefault(tool.get().id(), List.of()),
-                                    loan,
-                                    actor));
+                            : decide(facility, request, stock, out, unsaved, actor));
+            // Fair use counts the stored bookings, and applies to a loan that begins now.
+            if (request.loan().startedAt() == null || results.size() == requests.size()) {
+                store(facility, unsaved, stockByUnit, actor);
+                unsaved.clear();
+            }
         }
         return results;
     }
 
-    private Optional<Unit> findUnit(Facility facility, DeskLoan loan) {
-        return resources
-                .findUnit(loan.unitId())
-                .filter(unit -> unit.facilityId().equals(facility.id()));
+    /// Locks the units' tools, and returns them by unit id.
+    private Map<UUID, Stock> lock(Facility facility, List<UUID> unitIds, boolean mayDelayBookings) {
+        Map<UUID, UUID> toolIdByUnit = resources.idsByUnit(facility.id(), unitIds);
+        Set<UUID> toolIds = Set.copyOf(toolIdByUnit.values());
+        if (mayDelayBookings) {
+            // The bookings that may be delayed come before the units in the lock order.
+            bookings.lockAll(claims.active(toolIds, clock.instant(), Instant.EPOCH).stream()
+                    .filter(claim -> !claim.out())
+                    .map(Claim::bookingId)
+                    .toList());
+        }
+        Map<UUID, List<UUID>> units = claims.lockUnits(toolIds);
+        Instant now = clock.instant();
+        Map<UUID, List<Claim>> expected = byTool(claims.active(toolIds, now, now.plus(settings.overdueFor())));
+        Map<UUID, List<Claim>> stored = byTool(claims.active(toolIds, now, Instant.EPOCH));
+        Map<UUID, Stock> stockByTool = resources.findAll(toolIds).stream()
+                .filter(Resource::isLent)
+                .collect(Collectors.toMap(
+                        Resource::id,
+                        tool -> new Stock(
+                                tool,
+                                new DeskAllocation(
+                                        units.getOrDefault(tool.id(), List.of()),
+                                        expected.getOrDefault(tool.id(), List.of()),
+                                        stored.getOrDefault(tool.id(), List.of())))));
+        Map<UUID, Stock> stockByUnit = new HashMap<>();
+        toolIdByUnit.forEach((unitId, toolId) -> stockByUnit.compute(unitId, (_, _) -> stockByTool.get(toolId)));
+        return stockByUnit;
     }
 
-    private Lending lend(
-            Facility facility, Borrower borrower, Resource tool, List<UUID> units, DeskLoan loan, String actor) {
+    private static Map<UUID, List<Claim>> byTool(List<Claim> all) {
+        return all.stream().collect(Collectors.groupingBy(Claim::resourceId));
+    }
+
+    /// Decides on one loan. If the unit is lent, it notes that in `stock`, `out` and `unsaved`.
+    private Lending decide(
+            Facility facility, Request request, Stock stock, Set<UUID> out, List<NewLoan> unsaved, String actor) {
+        Borrower borrower = request.borrower();
+        DeskLoan loan = request.loan();
+        Resource tool = stock.tool;
+        DeskAllocation allocation = stock.allocation;
         Instant now = clock.instant();
         Rules rules = tool.profile().rules();
         LoanCalendar calendar = LoanCalendar.of(facility);
-        if (!claims.bookingIdsByUnit(Set.of(loan.unitId())).isEmpty()) {
+        if (out.contains(loan.unitId())) {
             return new Lending.NotLent(BookingRefusal.UnitRefusal.UNIT_IS_OUT);
         }
-        if (tool.retired() || !units.contains(loan.unitId())) {
+        if (tool.retired() || !stock.usableUnits.contains(loan.unitId())) {
             return new Lending.NotLent(BookingRefusal.LoanRefusal.UNIT_OUT_OF_SERVICE);
         }
         Span span = loan.time(rules, calendar, now).orElse(null);
@@ -178,10 +231,6 @@ public class LendAtDesk {
                 loan.unitId(),
                 span.widened(Duration.ZERO, rules.bufferAfter()),
                 true);
-        DeskAllocation allocation = new DeskAllocation(
-                units,
-                claims.active(Set.of(tool.id()), now, now.plus(settings.overdueFor())),
-                claims.active(Set.of(tool.id()), now, Instant.EPOCH));
         Optional<Placement> placement = allocation
                 .place(claim)
                 .or(() -> loan.startedAt() == null ? Optional.empty() : Optional.of(allocation.force(claim)));
@@ -195,13 +244,19 @@ public class LendAtDesk {
                             .map(calendar::lastClosingIn)
                             .orElse(null));
         }
-        List<String> warnings =
-                new ArrayList<>(loan.startedAt() == null ? warnings(facility, borrower, tool, units, span) : List.of());
+        List<String> warnings = new ArrayList<>(
+                loan.startedAt() == null ? warnings(facility, borrower, tool, allocation.units(), span) : List.of());
         if (!placement.get().delayed().isEmpty()) {
             warnings.add("delays_booking");
         }
         Charges charges = loan.isFree() || loan.startedAt() != null ? null : price(facility, borrower, tool, span);
-        return new Lending.Lent(record(borrower, tool, span, charges, placement.get(), actor), warnings);
+        Claim placed = placement.get().claim();
+        NewLoan lent = new NewLoan(steps(borrower, tool, span, charges, placed, actor), placement.get());
+        stock.allocation = allocation.with(
+                placement.get(), Claims.asActive(placed, span.end(), now, now.plus(settings.overdueFor())));
+        out.add(loan.unitId());
+        unsaved.add(lent);
+        return new Lending.Lent(lent.booking(), warnings);
     }
 
     private @Nullable Charges price(Facility facility, Borrower borrower, Resource tool, Span span) {
@@ -247,13 +302,10 @@ public class LendAtDesk {
         return broken.stream().map(WireValues::wireValue).toList();
     }
 
-    /// Stores the booking and publishes each of its steps. Only its last state gets deadlines, so an earlier loan
-    /// causes
-    /// no no-show and no past reminder.
-    private Booking record(
-            Borrower borrower, Resource tool, Span time, @Nullable Charges charges, Placement placement, String actor) {
+    /// Holds, confirms and starts the booking, and makes it overdue if its time is over.
+    private Bookings.NewBooking steps(
+            Borrower borrower, Resource tool, Span time, @Nullable Charges charges, Claim claim, String actor) {
         Instant now = clock.instant();
-        Claim claim = placement.claim();
         Span span = new Span(claim.blocked().start(), time.end());
         // Without the consent, the booking would count as the resident's own, and open their contact details.
         Booking.Consent consent = new Booking.Consent(Booking.Consent.By.IN_PERSON, now);
@@ -274,35 +326,73 @@ public class LendAtDesk {
                 charges,
                 1,
                 now);
-        bookings.add(held, BookingEvent.HELD);
-        if (tool.profile().rules().loan() != null) {
-            loans.markByDays(held.id());
+        List<Decision.Changed> steps = new ArrayList<>(List.of(new Decision.Changed(held, BookingEvent.HELD)));
+        steps.add(taken(held.confirm(null)));
+        steps.add(taken(steps.getLast().booking().begin(span.start())));
+        if (!span.end().isAfter(now)) {
+            steps.add(taken(steps.getLast().booking().end(true, now)));
         }
-        claims.change(placement.moves());
-        claims.add(List.of(claim));
-        if (charges != null) {
-            counterPayments.receive(held, charges);
-        }
-        Booking lent = save(save(held.confirm(null)).begin(span.start()));
-        claims.handOut(ids.next(), claim, span.start(), actor);
-        if (span.end().isAfter(now)) {
-            consequences.issueCode(lent);
-        } else {
-            lent = save(lent.end(true, now));
-            deadlines.set(ReassignUnits.LATE, lent.id().toString(), now);
-        }
-        consequences.apply(lent, BookingEvent.STARTED);
-        placement.delayed().stream()
-                .flatMap(id -> bookings.findLocked(id).stream())
-                .forEach(bookings::markDelayed);
-        return lent;
+        return new Bookings.NewBooking(steps, tool.profile().rules().loan() != null);
     }
 
-    private Booking save(Decision step) {
-        if (!(step instanceof Decision.Changed(Booking booking, BookingEvent event))) {
+    private static Decision.Changed taken(Decision step) {
+        if (!(step instanceof Decision.Changed changed)) {
             throw new IllegalStateException("A new loan refused a step: " + step);
         }
-        bookings.save(booking, event, null);
-        return booking;
+        return changed;
+    }
+
+    /// Stores the loans. Only their last state gets deadlines, so an earlier loan causes no no-show and no past
+    /// reminder.
+    private void store(Facility facility, List<NewLoan> loans, Map<UUID, Stock> stockByUnit, String actor) {
+        Map<UUID, Claim> lastMoves = new HashMap<>();
+        loans.forEach(loan -> loan.placement().moves().forEach(moved -> lastMoves.put(moved.id(), moved)));
+        claims.change(lastMoves.values());
+        loans.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).forEach(batch -> insert(facility, batch, actor));
+        loans.stream()
+                .flatMap(loan -> loan.placement().delayed().stream())
+                .distinct()
+                .flatMap(id -> bookings.findLocked(id).stream())
+                .forEach(bookings::markDelayed);
+        Instant now = clock.instant();
+        for (NewLoan loan : loans) {
+            consequences.scheduleEnd(loan.booking(), true);
+            if (loan.booking().state() instanceof BookingState.Overdue) {
+                // Without an upcoming booking, there is nothing to reassign until the unit is later than assumed.
+                Stock stock = Objects.requireNonNull(
+                        stockByUnit.get(loan.placement().claim().unitId()));
+                boolean isUrgent = stock.allocation.hasUpcomingClaims()
+                        || loan.placement().claim().blocked().end().isAfter(now);
+                deadlines.set(
+                        ReassignUnits.LATE,
+                        loan.booking().id().toString(),
+                        isUrgent ? now : now.plus(settings.overdueFor()));
+            }
+        }
+    }
+
+    private void insert(Facility facility, List<NewLoan> loans, String actor) {
+        bookings.add(loans.stream().map(NewLoan::steps).toList());
+        claims.add(loans.stream().map(loan -> loan.placement().claim()).toList());
+        claims.handOut(
+                loans.stream()
+                        .map(loan -> new Claims.HandOut(
+                                ids.next(),
+                                loan.placement().claim(),
+                                loan.booking().span().start()))
+                        .toList(),
+                actor);
+        for (NewLoan loan : loans) {
+            Charges charges = loan.booking().charges();
+            if (charges != null) {
+                counterPayments.receive(loan.booking(), charges);
+            }
+        }
+        consequences.issueCodes(
+                facility.id(),
+                loans.stream()
+                        .map(NewLoan::booking)
+                        .filter(booking -> booking.state() instanceof BookingState.InUse)
+                        .toList());
     }
 }

@@ -17,12 +17,6 @@ public class Loans {
         this.jdbc = jdbc;
     }
 
-    void markByDays(UUID bookingId) {
-        jdbc.sql("update booking set by_days = true where id = :id")
-                .param("id", bookingId)
-                .update();
-    }
-
     /// Returns the ids, among these, of the loans that were booked by their first day.
     public Set<UUID> byDays(List<UUID> bookingIds) {
         return Set.copyOf(jdbc.sql("select id from booking where id = any(:ids) and by_days")

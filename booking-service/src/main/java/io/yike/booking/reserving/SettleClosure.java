@@ -38,7 +38,6 @@ class SettleClosure implements Closures {
 
     private final Facilities facilities;
     private final Resources resources;
-    private final FindFreeTimes findFreeTimes;
     private final Bookings bookings;
     private final WaitingLists lists;
     private final FreedTimes freedTimes;
@@ -52,7 +51,6 @@ class SettleClosure implements Closures {
     SettleClosure(
             Facilities facilities,
             Resources resources,
-            FindFreeTimes findFreeTimes,
             Bookings bookings,
             WaitingLists lists,
             FreedTimes freedTimes,
@@ -64,7 +62,6 @@ class SettleClosure implements Closures {
             Claims claims) {
         this.facilities = facilities;
         this.resources = resources;
-        this.findFreeTimes = findFreeTimes;
         this.bookings = bookings;
         this.lists = lists;
         this.freedTimes = freedTimes;
@@ -79,20 +76,15 @@ class SettleClosure implements Closures {
     /// What bookings at a facility depend on.
     ///
     /// @param resources by id
-    /// @param constraints by resource id
     /// @param groups the groups of the member who is being edited, by resident id; otherwise empty
-    private record Terms(
-            boolean isRetired,
-            Map<UUID, Resource> resources,
-            Map<UUID, TimeConstraints> constraints,
-            Map<UUID, Set<String>> groups) {
+    private record Terms(Facility facility, Map<UUID, Resource> resources, Map<UUID, Set<String>> groups) {
 
         Resource resource(UUID id) {
             return Objects.requireNonNull(resources.get(id));
         }
 
         TimeConstraints times(UUID resourceId) {
-            return Objects.requireNonNull(constraints.get(resourceId));
+            return FindFreeTimes.terms(facility, resource(resourceId), resources);
         }
 
         boolean admits(UUID resourceId, UUID residentId) {
@@ -114,7 +106,7 @@ class SettleClosure implements Closures {
 
         /// Whether the resident loses the resource at every time.
         boolean withdraws(UUID resourceId, UUID residentId) {
-            return ends(terms -> !terms.isRetired())
+            return ends(terms -> !terms.facility().retired())
                     || ends(terms -> !terms.resource(resourceId).retired())
                     || ends(terms -> terms.admits(resourceId, residentId));
         }
@@ -219,12 +211,9 @@ class SettleClosure implements Closures {
 
     private Terms terms(UUID facilityId, @Nullable UUID memberId) {
         Facility facility = facilities.find(facilityId).orElseThrow();
-        List<Resource> all = resources.list(facilityId);
         return new Terms(
-                facility.retired(),
-                all.stream().collect(Collectors.toMap(Resource::id, resource -> resource)),
-                all.stream()
-                        .collect(Collectors.toMap(Resource::id, resource -> findFreeTimes.terms(facility, resource))),
+                facility,
+                resources.list(facilityId).stream().collect(Collectors.toMap(Resource::id, resource -> resource)),
                 memberId == null ? Map.of() : Map.of(memberId, facilities.groupsOf(facilityId, memberId)));
     }
 

@@ -5,6 +5,7 @@ import io.yike.booking.borrowers.LinkBorrower;
 import io.yike.booking.facilities.Borrowers;
 import io.yike.booking.facilities.Facilities;
 import io.yike.booking.facilities.domain.Borrower;
+import io.yike.booking.facilities.domain.Facility;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.BorrowerLinksApi;
 import io.yike.contracts.booking.model.BookingStateJson;
@@ -25,6 +26,8 @@ import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
@@ -63,14 +66,16 @@ class BorrowerLinksController implements BorrowerLinksApi {
     @Override
     public ResponseEntity<BorrowerLinkListJson> listBorrowerLinks() {
         UUID residentId = resident();
-        return ResponseEntity.ok(new BorrowerLinkListJson(
-                borrowers.linkableBy(residentId, verifiedPhones(residentId)).stream()
-                        .map(Borrower::facilityId)
-                        .distinct()
-                        .flatMap(id -> facilities.find(id).stream())
-                        .map(facility -> new BorrowerLinkJson(facility.id(), facility.name())
-                                .facilitySecondName(facility.secondName()))
-                        .toList()));
+        List<UUID> facilityIds = borrowers.linkableBy(residentId, verifiedPhones(residentId)).stream()
+                .map(Borrower::facilityId)
+                .distinct()
+                .toList();
+        Map<UUID, Facility> byId = facilities.findAll(facilityIds);
+        return ResponseEntity.ok(new BorrowerLinkListJson(facilityIds.stream()
+                .map(id -> Objects.requireNonNull(byId.get(id)))
+                .map(facility ->
+                        new BorrowerLinkJson(facility.id(), facility.name()).facilitySecondName(facility.secondName()))
+                .toList()));
     }
 
     @Override

@@ -90,6 +90,7 @@ class RoomList implements ListKind {
                         InventoryCells.key(room.profile().name()),
                         room,
                         (first, other) -> first.retired() ? other : first));
+        Set<UUID> checkedHalls = new HashSet<>();
         int added = 0;
         int changed = 0;
         int unchanged = 0;
@@ -104,7 +105,7 @@ class RoomList implements ListKind {
             Profile profile = profile(room, row, prices, withDetails);
             Optional<ParentRefusal> refusal = Optional.empty();
             if (room == null) {
-                switch (manageResources.create(facility, Kind.ROOM, parentId, profile)) {
+                switch (manageResources.create(facility, Kind.ROOM, parentId, profile, checkedHalls)) {
                     case Creation.Created(var created) -> {
                         rooms.put(key(row, "name"), created);
                         added++;

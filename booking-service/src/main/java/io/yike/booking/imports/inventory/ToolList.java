@@ -197,10 +197,7 @@ class ToolList implements ListKind {
         if (!(manageResources.create(facility, Kind.ITEMS, null, profile) instanceof Created(Resource tool))) {
             throw new IllegalStateException("Only a part of a room can be refused");
         }
-        for (NewUnit unit : units) {
-            requireSaved(resources.addUnit(
-                    new Unit(ids.next(), tool.id(), facility.id(), unit.label(), unit.condition(), false)));
-        }
+        unitsOf(tool, units).forEach(unit -> requireSaved(resources.addUnit(unit)));
     }
 
     private void update(Resource tool, Profile profile, List<NewUnit> units) {
@@ -208,8 +205,15 @@ class ToolList implements ListKind {
             requireSaved(
                     manageResources.edit(tool, null, profile, tool.retired(), 0).isPresent());
         }
-        units.forEach(unit -> requireSaved(
-                manageUnits.add(tool, unit.label(), unit.condition()).isPresent()));
+        if (!units.isEmpty()) {
+            requireSaved(manageUnits.addAll(tool, unitsOf(tool, units)));
+        }
+    }
+
+    private List<Unit> unitsOf(Resource tool, List<NewUnit> units) {
+        return units.stream()
+                .map(unit -> new Unit(ids.next(), tool.id(), tool.facilityId(), unit.label(), unit.condition(), false))
+                .toList();
     }
 
     private static void requireSaved(boolean isSaved) {

@@ -13,6 +13,7 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.PersonCells;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -85,7 +86,7 @@ class BorrowerList implements ListKind {
                 .flatMap(resource -> resource.profile().rules().groups().stream())
                 .forEach(group -> groupNames.put(group.toLowerCase(Locale.ROOT), group));
         Set<UUID> listed = new HashSet<>();
-        int added = 0;
+        List<Borrower> added = new ArrayList<>();
         int changed = 0;
         for (TableRow row : file.rows()) {
             try {
@@ -95,12 +96,17 @@ class BorrowerList implements ListKind {
                     throw new UnusableRow("member_twice");
                 }
                 List<String> groups = groups(row, known, groupNames);
-                Borrower saved = known == null ? borrowers.add(facility.id(), person) : update(known, person);
+                Borrower saved = known == null
+                        ? borrowers.newBorrower(
+                                facility.id(), person, groups.stream().sorted().toList())
+                        : update(known, person);
                 boolean hasNewGroups = groups.size() > saved.groups().size();
                 if (hasNewGroups) {
                     facilities.setGroups(facility.id(), saved.residentId(), Set.copyOf(groups));
                 }
-                added += known == null ? 1 : 0;
+                if (known == null) {
+                    added.add(saved);
+                }
                 changed += known != null && (hasNewGroups || !saved.equals(known)) ? 1 : 0;
                 people.remember(saved);
                 listed.add(saved.residentId());
@@ -109,7 +115,8 @@ class BorrowerList implements ListKind {
                 file.skip(row, unusable.reason());
             }
         }
-        return new ImportCounts(added, changed, listed.size() - added - changed, null);
+        borrowers.addAll(added);
+        return new ImportCounts(added.size(), changed, listed.size() - added.size() - changed, null);
     }
 
     private static Borrower.Details read(ListedPeople people, TableRow row) throws UnusableRow {

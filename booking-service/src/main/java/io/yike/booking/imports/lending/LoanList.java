@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -38,15 +39,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Imports the loans that are running, as loans that began earlier. A borrower whom the facility does not know is
 /// added.
 @Component
 class LoanList implements ListKind {
-
-    /// Each new loan holds a lock of the database until the import ends. The next import of the file takes the rest.
-    private static final int MAX_NEW_LOANS = 2_000;
 
     private final Borrowers borrowers;
     private final Resources resources;
@@ -107,7 +106,14 @@ class LoanList implements ListKind {
                 .flatMap(tool -> tool.units().stream())
                 .collect(Collectors.groupingBy(unit -> unit.code().toLowerCase(Locale.ROOT)));
         Set<UUID> listed = new HashSet<>();
-        int added = 0;
+        List<UUID> unitIds = unitsByLabel.values().stream()
+                .flatMap(List::stream)
+                .map(Unit::id)
+                .toList();
+        Map<UUID, Booking> loansByUnit = runningLoans(unitIds);
+        Set<UUID> everReturned = claims.everReturned(unitIds);
+        List<Borrower> newBorrowers = new ArrayList<>();
+        List<LendAtDesk.Request> added = new ArrayList<>();
         for (TableRow row : file.rows()) {
             try {
                 Borrower.Details person = people.read(row);
@@ -121,19 +127,21 @@ class LoanList implements ListKind {
                 Optional<Borrower> exact = people.find(person);
                 Optional<Borrower> known = exact.isPresent() ? exact : people.findByName(person);
                 Resource tool = Objects.requireNonNull(tools.get(unit.resourceId()));
-                Optional<Span> running = runningLoan(unit, known);
-                Span span = running.isPresent() ? running.get() : time(facility, tool, unit, row, dates);
+                Optional<Span> running = runningTime(loansByUnit.get(unit.id()), known);
+                Span span = running.isPresent()
+                        ? running.get()
+                        : time(facility, tool, unit, everReturned.contains(unit.id()), row, dates);
                 if (running.isEmpty()) {
                     if (known.isEmpty() && person.name().isEmpty()) {
                         throw new UnusableRow("name_missing");
                     }
-                    if (added == MAX_NEW_LOANS) {
-                        throw new UnusableRow("too_many_loans");
+                    Borrower borrower = known.orElseGet(() -> borrowers.newBorrower(facility.id(), person, List.of()));
+                    if (known.isEmpty()) {
+                        newBorrowers.add(borrower);
+                        people.remember(borrower);
                     }
-                    Borrower borrower = known.orElseGet(() -> borrowers.add(facility.id(), person));
-                    people.remember(borrower);
-                    lend(facility, borrower, new DeskLoan(unit.id(), span.start(), span.end(), true), file);
-                    added++;
+                    added.add(
+                            new LendAtDesk.Request(borrower, new DeskLoan(unit.id(), span.start(), span.end(), true)));
                 }
                 listed.add(unit.id());
                 file.used(
@@ -143,7 +151,15 @@ class LoanList implements ListKind {
                 file.skip(row, unusable.reason());
             }
         }
-        return new ImportCounts(added, 0, listed.size() - added, null);
+        // A dry run lends nothing, because an earlier loan that has passed the checks above is never refused.
+        if (!file.isDryRun()) {
+            borrowers.addAll(newBorrowers);
+            if (!lendAtDesk.lend(facility, added, file.actor()).stream()
+                    .allMatch(LendAtDesk.Lending.Lent.class::isInstance)) {
+                throw Refusals.changedMeanwhile();
+            }
+        }
+        return new ImportCounts(added.size(), 0, listed.size() - added.size(), null);
     }
 
     private static boolean isReturned(TableRow row) {
@@ -170,11 +186,20 @@ class LoanList implements ListKind {
                 .orElseThrow(() -> new UnusableRow("label_unknown"));
     }
 
+    /// Returns the bookings to which these units are handed out, by unit id.
+    private Map<UUID, Booking> runningLoans(List<UUID> unitIds) {
+        Map<UUID, UUID> bookingIds = claims.bookingIdsByUnit(unitIds);
+        Map<UUID, Booking> byId = bookings.findAll(bookingIds.values()).stream()
+                .collect(Collectors.toMap(Booking::id, booking -> booking));
+        return bookingIds.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> Objects.requireNonNull(byId.get(entry.getValue()))));
+    }
+
     /// Returns the time for which this borrower has the unit already.
-    private Optional<Span> runningLoan(Unit unit, Optional<Borrower> borrower) throws UnusableRow {
-        Optional<Booking> loan = Optional.ofNullable(
-                        claims.bookingIdsByUnit(Set.of(unit.id())).get(unit.id()))
-                .flatMap(bookings::find);
+    private static Optional<Span> runningTime(@Nullable Booking ofUnit, Optional<Borrower> borrower)
+            throws UnusableRow {
+        Optional<Booking> loan = Optional.ofNullable(ofUnit);
         if (loan.isPresent() && !borrower.map(Borrower::residentId).equals(loan.map(Booking::residentId))) {
             throw new UnusableRow("unit_is_out");
         }
@@ -182,7 +207,9 @@ class LoanList implements ListKind {
     }
 
     /// A loan without a first day counts from today, or from its due day if that has passed.
-    private Span time(Facility facility, Resource tool, Unit unit, TableRow row, ListedDates dates) throws UnusableRow {
+    private Span time(
+            Facility facility, Resource tool, Unit unit, boolean wasEverReturned, TableRow row, ListedDates dates)
+            throws UnusableRow {
         if (tool.retired() || unit.retired() || unit.condition() == Condition.DAMAGED) {
             throw new UnusableRow("unit_out_of_service");
         }
@@ -199,8 +226,9 @@ class LoanList implements ListKind {
                 .time(tool.profile().rules(), calendar, now)
                 .orElseThrow(() -> new UnusableRow("loan_dates_invalid"));
         // An old file must not lend again what has come back since.
-        if (claims.wasReturnedFrom(
-                unit.id(), first.isPresent() ? span.start() : null, due.isPresent() ? span.end() : null)) {
+        if (wasEverReturned
+                && claims.wasReturnedFrom(
+                        unit.id(), first.isPresent() ? span.start() : null, due.isPresent() ? span.end() : null)) {
             throw new UnusableRow("loan_returned");
         }
         return span;
@@ -211,17 +239,6 @@ class LoanList implements ListKind {
         return cell == null
                 ? Optional.empty()
                 : Optional.of(dates.read(cell).orElseThrow(() -> new UnusableRow("date_invalid")));
-    }
-
-    /// A dry run lends nothing, because an earlier loan that has passed the checks above is never refused.
-    private void lend(Facility facility, Borrower borrower, DeskLoan loan, ListFile file) {
-        if (!file.isDryRun()
-                && !(lendAtDesk
-                                .lend(facility, borrower, List.of(loan), file.actor())
-                                .getFirst()
-                        instanceof LendAtDesk.Lending.Lent)) {
-            throw Refusals.changedMeanwhile();
-        }
     }
 
     private static Map<String, String> preview(Facility facility, Borrower.Details person, Unit unit, Span span) {

@@ -153,14 +153,15 @@ class DeskLoansController implements DeskLoansApi {
         }
         Instant startedAt = startedOn == null ? null : calendar.startOn(startedOn, clock.instant());
         Instant due = dueOn == null ? null : calendar.endOn(dueOn);
-        List<DeskLoan> wanted = request.getUnits().stream()
+        List<LendAtDesk.Request> wanted = request.getUnits().stream()
                 .map(unit -> new DeskLoan(
                         unit.getUnitId(),
                         startedAt,
                         unit.getEnd() == null ? due : WireValues.instant("units.end", unit.getEnd()),
                         Boolean.TRUE.equals(request.getFree())))
+                .map(loan -> new LendAtDesk.Request(borrower, loan))
                 .toList();
-        return lendAtDesk.lend(facility, borrower, wanted, currentCaller.get().subject());
+        return lendAtDesk.lend(facility, wanted, currentCaller.get().subject());
     }
 
     private Money total(List<LendAtDesk.Lending> results, Function<Charges, Money> part) {

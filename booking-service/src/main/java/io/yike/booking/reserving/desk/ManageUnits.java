@@ -49,13 +49,21 @@ public class ManageUnits {
     @Transactional
     public Optional<Unit> add(Resource items, String code, Condition condition) {
         Unit unit = new Unit(ids.next(), items.id(), items.facilityId(), code, condition, false);
+        return addAll(items, List.of(unit)) ? Optional.of(unit) : Optional.empty();
+    }
+
+    /// Adds units of one resource, and offers them to the waiting list.
+    ///
+    /// @return false if a code is taken; the units before it are stored
+    @Transactional
+    public boolean addAll(Resource items, List<Unit> units) {
         freedTimes.lockForOffers(items.facilityId(), items.id());
-        if (!resources.addUnit(unit)) {
-            return Optional.empty();
+        if (!units.stream().allMatch(resources::addUnit)) {
+            return false;
         }
         freedTimes.offer(items.facilityId(), items.id());
         endDelays.afterUnitIsBack(items.id());
-        return Optional.of(unit);
+        return true;
     }
 
     /// Sets a unit's condition. The bookings of a retired or damaged unit move to other units, and a usable unit is

@@ -27,6 +27,9 @@ public record DeskAllocation(List<UUID> units, List<Claim> expected, List<Claim>
 
     /// Places a handed-out claim, unless it takes a unit from a booking that has one.
     public Optional<Placement> place(Claim lent) {
+        if (!hasUpcomingClaims()) {
+            return Optional.of(new Placement(lent, List.of(), Set.of()));
+        }
         return delayedBy(lent).isEmpty()
                 ? movesFor(lent, expected)
                         .or(() -> movesFor(lent, stored))
@@ -56,6 +59,28 @@ public record DeskAllocation(List<UUID> units, List<Claim> expected, List<Claim>
                 .filter(end -> place(lent.withSpan(new Span(lent.blocked().start(), end)))
                         .isPresent())
                 .findFirst();
+    }
+
+    /// Whether a booking is still to get one of the tool's units.
+    public boolean hasUpcomingClaims() {
+        return stored.stream().anyMatch(claim -> !claim.out());
+    }
+
+    /// Returns the allocation after a loan was placed.
+    ///
+    /// @param untilBack the loan's claim, until its unit is expected back
+    public DeskAllocation with(Placement placement, Claim untilBack) {
+        return new DeskAllocation(
+                units,
+                with(expected, placement.moves(), untilBack),
+                with(stored, placement.moves(), placement.claim()));
+    }
+
+    private static List<Claim> with(List<Claim> claims, List<Claim> moves, Claim lent) {
+        List<Claim> all = new ArrayList<>(claims);
+        moves.forEach(moved -> all.replaceAll(claim -> claim.id().equals(moved.id()) ? moved : claim));
+        all.add(lent);
+        return all;
     }
 
     private Optional<List<Claim>> movesFor(Claim lent, List<Claim> others) {

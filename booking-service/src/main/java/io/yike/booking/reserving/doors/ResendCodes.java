@@ -6,6 +6,7 @@ import io.yike.booking.reserving.AccessCodes;
 import io.yike.booking.reserving.Bookings;
 import io.yike.kit.deadline.DeadlineHandler;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -31,12 +32,10 @@ class ResendCodes implements DeadlineHandler {
     @Override
     public void on(String id, Instant now) {
         for (UUID bookingId : lockCodes.bookingsAtAnotherLock(UUID.fromString(id))) {
-            bookings.findLocked(bookingId)
-                    .flatMap(_ -> codes.renumber(bookingId))
-                    .ifPresent(valid -> {
-                        lockCodes.revokeAll(bookingId, now);
-                        lockCodes.setAll(bookingId, valid, now);
-                    });
+            if (bookings.findLocked(bookingId).isPresent() && codes.renumber(bookingId)) {
+                lockCodes.revokeAll(bookingId, now);
+                lockCodes.setAll(List.of(bookingId), now);
+            }
         }
     }
 }
