@@ -32,6 +32,9 @@ booking-service:
     any: {operator: covers for an absent keeper}
   listResources:
     public: a guest gets no resource that is limited to a group
+  getFacilityChanges:
+    own: {keeper: manages the facility}
+    any: {operator: covers for an absent keeper}
   getResource:
     public: a guest gets no resource that is limited to a group
   getResourcePhoto:

@@ -34,6 +34,8 @@ tags:
     description: The bookings that a new holiday would affect.
   - name: Units
     description: Individual units of an item resource.
+  - name: FacilityChanges
+    description: What has changed at a facility, for a client that keeps a copy.
   - name: FacilityImports
     description: A facility's lists, imported from spreadsheets.
   - name: FacilityMembers
@@ -446,6 +448,32 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/facilities/{facilityId}/changes:
+    parameters:
+      - {$ref: '#/components/parameters/FacilityId'}
+    get:
+      tags: [FacilityChanges]
+      operationId: getFacilityChanges
+      summary: Read the bookings and resources that have changed
+      description: |-
+        Keeps a copy of a facility's bookings and resources up to date. Request a `revision` first, then load the lists, and then poll with the latest `revision` as `since`. Each booking and resource is returned whole, as it is now, and may be repeated.
+
+        If `complete` is false, load the lists again and continue from the new `revision`. That happens without `since`, with a revision that is unknown or more than an hour old, after a restart of the database, and after more than 1,000 bookings or resources have changed.
+      parameters:
+        - {name: since, in: query, description: 'The `revision` of the previous response.', schema: {type: string, maxLength: 4000}}
+      responses:
+        '200':
+          description: The changes.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FacilityChanges'}
+              example: {revision: '1795510800-48213', complete: true, bookings: [], resources: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/facilities/{facilityId}/imports/{list}:
     parameters:
       - {$ref: '#/components/parameters/FacilityId'}
@@ -462,7 +490,7 @@ paths:
         - `tools`: a row is one unit, or has a quantity. Rows with the same name, ignoring case, form one tool. A unit is found again by its label, and units without one are numbered. A status applies only to new units. A new tool without loan days in the file gets the facility's `loanDefaults`.
         - `rooms`: a room is found again by its name. A row may give its capacity, its price and the room that it is a part of.
         - `borrowers`: a borrower is found again by member number, or else by name and phone number. Groups are added. No other column is stored, and no number is looked up among accounts.
-        - `loans`: a row has a unit's label, its borrower, and its first and due day. It is recorded as a loan that began earlier, and an unknown borrower is added. Returned loans are skipped, and running ones stay as they are. One import adds at most 2,000 loans.
+        - `loans`: a row has a unit's label, its borrower, and its first and due day. It is recorded as a loan that began earlier, and an unknown borrower is added. Returned loans are skipped, and running ones stay as they are.
       parameters:
         - {name: trial, in: query, description: 'Dry run: reads the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
         - {name: columns, in: query, description: 'Assigns the file''s columns by position, separated by commas: one of `reading.fields`, `ignore`, or `auto` to detect it. Default: `auto` for all.', schema: {type: string, maxLength: 4000, pattern: '^[A-Za-z,]*$'}}
@@ -1550,7 +1578,7 @@ paths:
       operationId: getCalendarFeed
       summary: Read a calendar feed
       description: |-
-        Returns the bookings from one month ago onwards as iCalendar (RFC 5545). The link is the credential; no access token is needed. A resource's calendar contains no names. An invalid or revoked link is treated as not found. With the last `ETag` in `If-None-Match`, the calendar is returned only if it has changed.
+        Returns the bookings from one month ago onwards as iCalendar (RFC 5545), at most the latest 10,000. The link is the credential; no access token is needed. A resource's calendar contains no names. An invalid or revoked link is treated as not found. With the last `ETag` in `If-None-Match`, the calendar is returned only if it has changed.
       security: []
       responses:
         '200':
@@ -1595,7 +1623,7 @@ paths:
       operationId: exportBookings
       summary: Export a facility's bookings as CSV
       description: |-
-        Exports the bookings that overlap the time range (at most 400 days), earliest first. The format is RFC 4180 in UTF-8 with a byte order mark, with times in the facility's time zone. Values that a spreadsheet would treat as formulas are escaped.
+        Exports the bookings that overlap the time range (at most 400 days and 50,000 bookings), earliest first. The format is RFC 4180 in UTF-8 with a byte order mark, with times in the facility's time zone. Values that a spreadsheet would treat as formulas are escaped.
       parameters:
         - {name: from, in: query, required: true, schema: {type: string, format: date-time}, example: '2026-11-01T00:00:00Z', description: Start of the time range.}
         - {name: until, in: query, required: true, schema: {type: string, format: date-time}, example: '2026-12-01T00:00:00Z', description: End of the time range.}
@@ -4932,6 +4960,14 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Resource'}, description: The resources of the facility.}
+    FacilityChanges:
+      type: object
+      required: [revision, complete, bookings, resources]
+      properties:
+        revision: {type: string, description: An opaque value for `since` of the next request.}
+        complete: {type: boolean, description: 'Whether these are all changes. If not, both lists are empty.'}
+        bookings: {type: array, items: {$ref: '#/components/schemas/Booking'}, description: 'The new and changed bookings, in any state.'}
+        resources: {type: array, items: {$ref: '#/components/schemas/Resource'}, description: 'The new and changed resources, with their units.'}
     Condition: {type: string, enum: [good, worn, damaged], description: The condition of a unit.}
     NewUnit:
       type: object

@@ -796,6 +796,8 @@ class BookingAccessIT extends WithFakeProviders {
                 walk,
                 "listUnsentCodes",
                 (call, facility) -> call.get("/v1/facilities/" + facility.id + "/unsent-codes"));
+        allowKeepers(
+                walk, "getFacilityChanges", (call, facility) -> call.get("/v1/facilities/" + facility.id + "/changes"));
         allowKeepers(walk, "setOfflineCode", (call, facility) -> {
             Map<String, Object> room = TestFacility.resource("room", "Hall");
             room.put("lockId", "lock-" + UUID.randomUUID());

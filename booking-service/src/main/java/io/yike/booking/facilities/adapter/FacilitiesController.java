@@ -14,6 +14,7 @@ import io.yike.booking.facilities.domain.Pricing;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Resource.Profile;
 import io.yike.booking.facilities.wire.Guests;
+import io.yike.booking.facilities.wire.ResourceWire;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.FacilitiesApi;
 import io.yike.contracts.booking.model.FacilityJson;
@@ -171,7 +172,7 @@ class FacilitiesController implements FacilitiesApi {
                                     facility, FacilityWire.kind(request.getKind()), request.getParentId(), profile)));
                     return ResponseEntity.created(URI.create("/v1/resources/" + resource.id()))
                             .eTag(EntityTag.of(resource.version()))
-                            .body(FacilityWire.resource(resource));
+                            .body(ResourceWire.resource(resource));
                 });
     }
 
@@ -207,7 +208,7 @@ class FacilitiesController implements FacilitiesApi {
         facility(facilityId);
         return ResponseEntity.ok(new ResourceListJson(resources.list(facilityId).stream()
                 .filter(Guests::isVisible)
-                .map(FacilityWire::resource)
+                .map(ResourceWire::resource)
                 .toList()));
     }
 
@@ -299,6 +300,6 @@ class FacilitiesController implements FacilitiesApi {
     }
 
     private static ResponseEntity<ResourceJson> withETag(Resource resource) {
-        return ResponseEntity.ok().eTag(EntityTag.of(resource.version())).body(FacilityWire.resource(resource));
+        return ResponseEntity.ok().eTag(EntityTag.of(resource.version())).body(ResourceWire.resource(resource));
     }
 }
