@@ -68,6 +68,7 @@ export type Resource = Bookings['Resource'];
 export type Rules = Bookings['Rules'];
 export type Unit = Bookings['Unit'];
 export type Booking = Bookings['Booking'];
+export type FacilityChanges = Bookings['FacilityChanges'];
 export type BookingSeries = Bookings['Series'];
 export type BookingCorrections = Bookings['BookingCorrectionList'];
 export type CalendarLink = Bookings['Calendar'];

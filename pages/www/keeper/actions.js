@@ -3,7 +3,7 @@ import { ApiError, requestJson, requestWithRetry, now } from '../shared/api.js';
 import { redraw, showToast } from '../shared/render.js';
 import { connection } from '../shared/connection.js';
 import { errorMessage } from '../shared/i18n.js';
-import { refreshBookings, replaceBooking } from './facility.js';
+import { refresh, replaceBooking } from './facility.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
 
@@ -95,7 +95,7 @@ export async function refuse(booking, why, note) {
 /** @param {Booking} booking */
 async function reread(booking) {
   replaceBooking(await requestJson('GET', `/v1/bookings/${booking.bookingId}`));
-  await refreshBookings();
+  await refresh();
 }
 
 /**

@@ -11,7 +11,7 @@ import { polledByKey } from '../shared/polling.js';
 import { nameOf } from '../shared/names.js';
 import { formatTime, addDays, errorMessage, commonTexts } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
-import { facilityState } from './facility.js';
+import { facilityState, refresh } from './facility.js';
 import { memberName } from './care/members.js';
 import { texts as deskTexts } from './desk/texts.js';
 import { texts as keeperTexts } from './texts.js';
@@ -54,7 +54,7 @@ async function bookSeries(booking, dates, isVisit) {
   if (isVisit) await requestWithRetry('POST', `/v1/booking-series/${seriesId}/confirm`, { payAtCounter: true });
   const skipped = occurrences.filter(each => each.refused).length;
   if (skipped) showToast(seriesTexts.skipped(skipped));
-  facilityState.changes++;
+  refresh().catch(() => {});
   location.hash = `#/series/${seriesId}`;
 }
 
@@ -121,7 +121,7 @@ const book = (current, slot, answers, freeTimes) =>
         charges && !isVisit
           ? null
           : await requestWithRetry('POST', `/v1/bookings/${bookingId}/confirm`, charges ? { payAtCounter: true } : {});
-      facilityState.changes++;
+      refresh().catch(() => {});
       draft = null;
       if (!booking) location.hash = `#/booking/${bookingId}`;
       else if (booking.state === 'requested') location.hash = `#/ask/${bookingId}`;

@@ -5,6 +5,7 @@ import { isCareSlot, isStall } from '../shared/features.js';
 import { nameOf } from '../shared/names.js';
 import { localDate, addDays, setTimeZone, startOfDay } from '../shared/i18n.js';
 import { fetchAll } from '../shared/lists.js';
+import { withBookings, withResources } from './merge.js';
 
 /** @typedef {import('../types.js').Facility} Facility */
 /** @typedef {import('../types.js').Resource} Resource */
@@ -12,7 +13,6 @@ import { fetchAll } from '../shared/lists.js';
 /** @typedef {import('../types.js').Booking} Booking */
 
 const POLL_MS = 5000;
-const RESOURCES_REFRESH_MS = 60_000;
 
 export const facilityState = {
   id: '',
@@ -34,8 +34,10 @@ export const facilityState = {
   day: '',
   /** The Monday of the week that is shown instead of a day, or empty. */
   week: '',
-  /** Counts the keeper's changes to bookings, so that the week knows when to reload. */
-  changes: 0,
+  /** @type {{monday: string, bookings: Booking[]} | null} the week that was last shown */
+  loadedWeek: null,
+  /** @type {unknown} why the last update failed; null if it succeeded */
+  failure: null,
   /** Whether the facility has medicines and locker cells. It counts as having them if a request for them fails. */
   has: { medicine: true, cells: true },
   /** @type {Booking[] | null} the bookings of the shown day */
@@ -55,7 +57,7 @@ export const today = () => localDate(now());
 /** @param {string} id */
 export async function loadFacility(id) {
   facilityState.id = id;
-  await Promise.all([readProfile(), readResources(), facilityState.isOperator || readParts()]);
+  await Promise.all([readProfile(), readChanges(), facilityState.isOperator || readParts()]);
   facilityState.day = today();
   if (!facilityState.isOperator) pollBookings();
 }
@@ -122,30 +124,79 @@ export async function saveProfile(change) {
   await readProfile();
 }
 
-export async function readResources() {
-  /** @type {{items: Resource[]}} */
-  const { items } = await requestJson('GET', `/v1/facilities/${facilityState.id}/resources`);
-  facilityState.resources = new Map(items.map(resource => [resource.resourceId, resource]));
-  facilityState.units = new Map(items.flatMap(resource => resource.units).map(unit => [unit.unitId, unit]));
-  resourcesReadAt = Date.now();
-  redraw();
-}
-
-let resourcesReadAt = 0;
+/** The server's revision up to which the page has all changes. */
+let revision = '';
+/** Whether the lists of bookings must be loaded whole. */
+let areListsStale = true;
+/** @type {Booking[]} every date that waits for approval */
+let requests = [];
+/** @type {Promise<unknown>} */
+let lastUpdate = Promise.resolve();
 
 async function pollBookings() {
   for (;;) {
-    if (!document.hidden) await refreshBookings().catch(() => {});
+    if (!document.hidden) await refresh().catch(() => {});
     await sleep(POLL_MS);
   }
 }
 
-/** Loads one list after the other, so that the page has only one open request. */
-export async function refreshBookings() {
-  await readDay();
-  facilityState.overdue = await fetchAll(`/v1/bookings?facilityId=${facilityState.id}&state=overdue`);
-  /** @type {Booking[]} */
-  const requested = await fetchAll(`/v1/bookings?facilityId=${facilityState.id}&state=requested`);
+/** Brings the resources and bookings up to date. Updates take turns, or a list that loads could miss a change. */
+export function refresh() {
+  const update = lastUpdate.then(readChanges).then(readMissingLists);
+  lastUpdate = update
+    .then(
+      () => (facilityState.failure = null),
+      failure => (facilityState.failure = failure),
+    )
+    .then(redraw);
+  return update;
+}
+
+/** Lists are loaded after their revision, so the next request repeats whatever changes meanwhile. */
+async function readChanges() {
+  const path = `/v1/facilities/${facilityState.id}`;
+  /** @type {import('../types.js').FacilityChanges} */
+  const changes = await requestJson('GET', `${path}/changes${revision && `?since=${encodeURIComponent(revision)}`}`);
+  if (changes.complete) {
+    if (changes.resources.length) setResources(withResources([...facilityState.resources.values()], changes.resources));
+    if (changes.bookings.length && !facilityState.isOperator) applyBookings(changes.bookings);
+  } else {
+    setResources((await requestJson('GET', `${path}/resources`)).items);
+    areListsStale = true;
+  }
+  ({ revision } = changes);
+}
+
+/** @param {Resource[]} resources */
+function setResources(resources) {
+  facilityState.resources = new Map(resources.map(resource => [resource.resourceId, resource]));
+  facilityState.units = new Map(resources.flatMap(resource => resource.units).map(unit => [unit.unitId, unit]));
+  redraw();
+}
+
+/** @param {Booking[]} changed */
+function applyBookings(changed) {
+  const { bookings, day, loadedWeek, overdue } = facilityState;
+  if (bookings) facilityState.bookings = withBookings(bookings, changed, overlaps(day, 1));
+  if (loadedWeek) loadedWeek.bookings = withBookings(loadedWeek.bookings, changed, overlaps(loadedWeek.monday, 7));
+  facilityState.overdue = withBookings(overdue, changed, each => each.state === 'overdue');
+  setRequests(withBookings(requests, changed, each => each.state === 'requested'));
+  const linkedId = linkedBooking?.bookingId;
+  if (linkedBooking) [linkedBooking] = withBookings([linkedBooking], changed, each => each.bookingId === linkedId);
+}
+
+/**
+ * @param {string} day
+ * @param {number} days
+ */
+function overlaps(day, days) {
+  const [from, until] = [startOfDay(day), startOfDay(addDays(day, days))];
+  return (/** @type {Booking} */ { start, end }) => Date.parse(end) > from && Date.parse(start) < until;
+}
+
+/** @param {Booking[]} requested */
+function setRequests(requested) {
+  requests = requested;
   // A series needs one answer, so only its first date is listed.
   facilityState.requested = requested.filter(
     one =>
@@ -153,25 +204,30 @@ export async function refreshBookings() {
       one.presentTime ||
       !requested.some(other => other.seriesId === one.seriesId && !other.presentTime && other.start < one.start),
   );
-  facilityState.hasAllLists = true;
-  const hasLocks = [...facilityState.resources.values()].some(resource => resource.lockId);
-  facilityState.unsent = hasLocks
-    ? (await requestJson('GET', `/v1/facilities/${facilityState.id}/unsent-codes`)).items
-    : [];
-  redraw();
-  // A colleague may just have added a room or tool that is already booked.
-  const lacksResource = loadedBookings().some(booking =>
-    booking.lines.some(line => !facilityState.resources.has(line.resourceId)),
-  );
-  if (lacksResource || Date.now() - resourcesReadAt > RESOURCES_REFRESH_MS) await readResources();
 }
 
-async function readDay() {
-  const { day } = facilityState;
-  const bookings = await bookingsOfDay(day);
-  // The keeper may have switched to another day meanwhile.
-  if (day === facilityState.day) facilityState.bookings = bookings;
-  redraw();
+/** Loads one list after the other, so that the page has only one open request. */
+async function readMissingLists() {
+  if (facilityState.isOperator) return;
+  const { id, day, week } = facilityState;
+  if (week && (areListsStale || week !== facilityState.loadedWeek?.monday)) {
+    facilityState.loadedWeek = { monday: week, bookings: await bookingsOfDay(week, 7) };
+    redraw();
+  } else if (areListsStale) facilityState.loadedWeek = null;
+  if (areListsStale || !facilityState.bookings) {
+    const bookings = await bookingsOfDay(day);
+    // The keeper may have switched to another day meanwhile.
+    if (day === facilityState.day) facilityState.bookings = bookings;
+    redraw();
+  }
+  if (areListsStale) {
+    facilityState.overdue = await fetchAll(`/v1/bookings?facilityId=${id}&state=overdue`);
+    setRequests(await fetchAll(`/v1/bookings?facilityId=${id}&state=requested`));
+    facilityState.hasAllLists = true;
+    areListsStale = false;
+  }
+  const hasLocks = [...facilityState.resources.values()].some(resource => resource.lockId);
+  facilityState.unsent = hasLocks ? (await requestJson('GET', `/v1/facilities/${id}/unsent-codes`)).items : [];
 }
 
 /**
@@ -192,7 +248,14 @@ export function selectDay(day) {
   if (day === facilityState.day) return;
   facilityState.day = day;
   facilityState.bookings = null;
-  readDay().catch(() => {});
+  refresh().catch(() => {});
+}
+
+/** @param {string} monday */
+export function selectWeek(monday) {
+  if (monday === facilityState.week) return;
+  facilityState.week = monday;
+  refresh().catch(() => {});
 }
 
 /** Returns to the shown week, or else to the list of the shown day. */
@@ -211,12 +274,13 @@ export const goToDayList = () =>
  */
 export function replaceBooking(next) {
   const without = (/** @type {Booking[]} */ list) => list.filter(each => each.bookingId !== next.bookingId);
-  facilityState.bookings =
-    facilityState.bookings?.map(each => (each.bookingId === next.bookingId ? next : each)) ?? null;
+  const replaced = (/** @type {Booking[]} */ list) =>
+    list.map(each => (each.bookingId === next.bookingId ? next : each));
+  facilityState.bookings &&= replaced(facilityState.bookings);
+  if (facilityState.loadedWeek) facilityState.loadedWeek.bookings = replaced(facilityState.loadedWeek.bookings);
   facilityState.overdue = next.state === 'overdue' ? facilityState.overdue : without(facilityState.overdue);
-  facilityState.requested = next.state === 'requested' ? facilityState.requested : without(facilityState.requested);
+  if (next.state !== 'requested') setRequests(without(requests));
   if (linkedBooking?.bookingId === next.bookingId) linkedBooking = next;
-  facilityState.changes++;
   redraw();
 }
 

@@ -11,7 +11,7 @@ import { onWake } from '../shared/wake.js';
 import { formatDay, commonTexts } from '../shared/i18n.js';
 import { dayPage } from './day.js';
 import { handOutDialog } from './hand-out.js';
-import { emptyParts, loadFacility, facilityState, refreshBookings, today } from './facility.js';
+import { emptyParts, loadFacility, facilityState, refresh, today } from './facility.js';
 import { texts } from './texts.js';
 
 const TABS = /** @type {const} */ ([
@@ -289,6 +289,6 @@ addEventListener('keydown', ({ key, ctrlKey, metaKey, altKey, target }) => {
   search?.select();
 });
 onWake(() => {
-  if (!document.hidden && facilityState.id && !facilityState.isOperator) refreshBookings().catch(() => {});
+  if (!document.hidden && facilityState.id && !facilityState.isOperator) refresh().catch(() => {});
 });
 startApp([], openFacility);

@@ -5,7 +5,7 @@ import { redraw, html, icon, nothing, modal, showToast } from '../shared/render.
 import { polledByKey } from '../shared/polling.js';
 import { addDays, formatMoney, errorMessage } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
-import { bookingOf, facilityState, refreshBookings, replaceBooking, goToDayList, bookingLabel } from './facility.js';
+import { bookingOf, facilityState, refresh, replaceBooking, goToDayList, bookingLabel } from './facility.js';
 import { relativeEnd, relativeTime } from './times.js';
 import { texts } from './texts.js';
 
@@ -38,7 +38,7 @@ const move = (booking, change, terms) =>
       replaceBooking(next);
       showToast(next.version === booking.version ? texts.moveUnderWay : texts.moved);
       goToDayList();
-      refreshBookings().catch(() => {});
+      refresh().catch(() => {});
     },
     failure => {
       draft.error = errorMessage(failure);

@@ -8,7 +8,7 @@ import { linePlaceholder } from '../shared/lazy.js';
 import { html, icon } from '../shared/render.js';
 import { reportDamage } from './actions.js';
 import { bookingDetails } from './booking.js';
-import { bookingLabel, bookingOf, facilityState, readResources, replaceBooking } from './facility.js';
+import { bookingLabel, bookingOf, facilityState, refresh, replaceBooking } from './facility.js';
 import { texts } from './texts.js';
 
 /** @param {string} id */
@@ -27,7 +27,7 @@ export function remediesPage(id) {
     async changed(next) {
       if (next && next.bookingId !== id) location.hash = linkTo(next.bookingId);
       replaceBooking(await requestJson('GET', `/v1/bookings/${id}`));
-      await readResources();
+      await refresh();
     },
   };
   const damage =

@@ -2,7 +2,7 @@
 import { requestWithRetry, sendRequest } from '../shared/api.js';
 import { redraw, showToast } from '../shared/render.js';
 import { commonTexts } from '../shared/i18n.js';
-import { facilityState, readResources } from './facility.js';
+import { facilityState, refresh } from './facility.js';
 
 /** @typedef {import('../types.js').Resource} Resource */
 
@@ -75,6 +75,6 @@ export async function edit(resource, change, cancelsAtMost = 0) {
     showToast(commonTexts.saved);
   } finally {
     // Reloads the profile, so that the next attempt starts from the current version.
-    await Promise.all([readWithEtag(resource.resourceId), readResources()]);
+    await Promise.all([readWithEtag(resource.resourceId), refresh()]);
   }
 }

@@ -9,7 +9,7 @@ import { cameraButton, uploadPhoto, photosOf } from '../shared/photo.js';
 import { addDays, startOfDay, commonTexts } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
 import { saveOrAsk } from './closure.js';
-import { bookingsByUnit, facilityState, readResources } from './facility.js';
+import { bookingsByUnit, facilityState, refresh } from './facility.js';
 import { lockCard } from './lock/lock.js';
 import { ratesCard } from './inventory/rates.js';
 import { PHOTO_SIZE, readWithEtag } from './resource-edit.js';
@@ -40,7 +40,7 @@ function addUnit(event, resource) {
     async () => {
       await requestWithRetry('POST', `/v1/resources/${resource.resourceId}/units`, { code: text('code') });
       close();
-      await readResources();
+      await refresh();
     },
     fail,
   );
@@ -116,7 +116,7 @@ async function saveUnit(unit, change) {
     retired: unit.retired,
     ...change,
   });
-  await readResources();
+  await refresh();
 }
 
 /**

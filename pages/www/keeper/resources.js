@@ -7,7 +7,7 @@ import { isCareSlot, isHomeService, isStall } from '../shared/features.js';
 import { nameOf } from '../shared/names.js';
 import { commonTexts } from '../shared/i18n.js';
 import { runAction } from './actions.js';
-import { emptyParts, facilityState, readResources } from './facility.js';
+import { emptyParts, facilityState, refresh } from './facility.js';
 import { LISTS } from './import/inventory.js';
 import { importButton, importSheet } from './import/sheet.js';
 import { isTool } from './inventory/fields.js';
@@ -49,7 +49,7 @@ function create(event, kind) {
       } finally {
         // The tool exists even if a unit failed, so the form must not be sent again.
         close();
-        await readResources();
+        await refresh();
         location.hash = `#/things/${resource.resourceId}`;
       }
     },

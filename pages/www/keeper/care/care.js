@@ -7,7 +7,7 @@ import { html, icon, nothing } from '../../shared/render.js';
 import { isCareSlot, isHomeService } from '../../shared/features.js';
 import { nameOf } from '../../shared/names.js';
 import { addDays, errorMessage, commonTexts } from '../../shared/i18n.js';
-import { facilityState, readResources, today } from '../facility.js';
+import { facilityState, refresh, today } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { beginBooking, bookingSheet } from '../book.js';
 import { askForGroups, memberName, members } from './members.js';
@@ -56,7 +56,7 @@ const askForSlot = () =>
         features: ['care'],
         rules,
       });
-      await readResources();
+      await refresh();
     },
   });
 

@@ -9,7 +9,7 @@ import { polledByKey } from '../../shared/polling.js';
 import { html, icon, live, modal, nothing, redraw, repeat } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
 import { saveOrAsk } from '../closure.js';
-import { bookingLabel, facilityState, refreshBookings } from '../facility.js';
+import { bookingLabel, facilityState, refresh } from '../facility.js';
 import { importButton, importSheet } from '../import/sheet.js';
 import { texts as importTexts } from '../import/texts.js';
 import { usedGroups } from '../rules/resource.js';
@@ -192,7 +192,7 @@ const LOANS = {
   name: 'loans',
   columns: importTexts.loanColumns,
   importText: importTexts.importLoans,
-  reload: () => (facilityState.isOperator ? reload() : refreshBookings().finally(reload)),
+  reload: () => (facilityState.isOperator ? reload() : refresh().finally(reload)),
   formats,
 };
 

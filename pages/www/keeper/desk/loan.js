@@ -12,7 +12,7 @@ import { resourceIllustration } from '../../shared/resource-picture.js';
 import { loadStyles } from '../../shared/styles.js';
 import { refusalText } from '../../shared/refusal.js';
 import { isRunning, runAction } from '../actions.js';
-import { bookingsByUnit, facilityState, refreshBookings, resourceName, today } from '../facility.js';
+import { bookingsByUnit, facilityState, refresh, resourceName, today } from '../facility.js';
 import { addToLoan, changeDraft, discardDraft, draft } from './draft.js';
 import { borrowerSummary, borrowersPath, settledText } from './people.js';
 import { isLendable, isTool, normalizeText, unitWithLabel } from './shelf.js';
@@ -83,10 +83,9 @@ const checkOut = preview =>
         borrower: draft.borrower ? undefined : { name: draft.name.trim(), phone: draft.phone.trim() || undefined },
         costsAtMost: cashOf(preview),
       });
-      facilityState.changes++;
       close();
       showToast(texts.lent(borrower.name));
-      refreshBookings().catch(() => {});
+      refresh().catch(() => {});
     },
     failure => {
       draft.error = errorMessage(failure);

@@ -8,7 +8,7 @@ import { refusalText } from '../../shared/refusal.js';
 import { html, icon, modal, nothing, showToast } from '../../shared/render.js';
 import { isRunning, runAction } from '../actions.js';
 import { bookingDetails } from '../booking.js';
-import { bookingLabel, bookingOf, goToDayList, refreshBookings, replaceBooking } from '../facility.js';
+import { bookingLabel, bookingOf, goToDayList, refresh, replaceBooking } from '../facility.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
@@ -39,7 +39,7 @@ const renew = ({ bookingId }, renewal) =>
       replaceBooking(await requestWithRetry('POST', `/v1/bookings/${bookingId}/renew`, renewal));
       showToast(texts.renewed(formatEnd(renewal.end)));
       goToDayList();
-      refreshBookings().catch(() => {});
+      refresh().catch(() => {});
     },
     failure => {
       error = errorMessage(failure);

@@ -1,7 +1,7 @@
 /// The lists of tools and rooms that a keeper imports.
 import { city } from '../../shared/city.js';
 import { formatMoney } from '../../shared/i18n.js';
-import { readResources } from '../facility.js';
+import { refresh } from '../facility.js';
 import { texts } from './texts.js';
 
 /** @param {string} amount in minor units */
@@ -11,6 +11,6 @@ const formats = { hourPrice: money, dayPrice: money, bookingPrice: money, weeken
 
 /** @type {Record<'items' | 'room', import('./sheet.js').List>} */
 export const LISTS = {
-  items: { name: 'tools', columns: texts.toolColumns, importText: texts.importTools, reload: readResources, formats },
-  room: { name: 'rooms', columns: texts.roomColumns, importText: texts.importRooms, reload: readResources, formats },
+  items: { name: 'tools', columns: texts.toolColumns, importText: texts.importTools, reload: refresh, formats },
+  room: { name: 'rooms', columns: texts.roomColumns, importText: texts.importRooms, reload: refresh, formats },
 };

@@ -9,7 +9,7 @@ import { polled } from '../../shared/polling.js';
 import { dateText, stallsText } from '../../shared/markets/markets.js';
 import { UserError, formatDay, addDays, commonTexts } from '../../shared/i18n.js';
 import { saveOrAsk } from '../closure.js';
-import { facilityState, readResources, saveHours, today } from '../facility.js';
+import { facilityState, refresh, saveHours, today } from '../facility.js';
 import { resourceRow } from '../resources.js';
 import { addNumberedUnits } from '../units.js';
 import { texts as keeperTexts } from '../texts.js';
@@ -49,7 +49,7 @@ let progress = '';
  * @param {FormValues} answers
  */
 async function addStalls({ name = '', count, fee, deposit }) {
-  await readResources();
+  await refresh();
   if (!stalls().length && hours().weekly.length) await saveHours({ ...hours(), weekly: [] });
   const [perBooking, held] = [fee, deposit].map(amount =>
     Number(amount) ? { amount: Number(amount), currency: city.currency } : undefined,
@@ -73,7 +73,7 @@ async function addStalls({ name = '', count, fee, deposit }) {
     });
   } finally {
     progress = '';
-    await Promise.all([readResources(), listed().reload()]);
+    await Promise.all([refresh(), listed().reload()]);
   }
 }
 

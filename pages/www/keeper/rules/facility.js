@@ -4,7 +4,7 @@ import { commonTexts } from '../../shared/i18n.js';
 import { formatPhone } from '../../shared/phone.js';
 import { html } from '../../shared/render.js';
 import { isTool } from '../desk/shelf.js';
-import { facilityState, readResources, saveProfile } from '../facility.js';
+import { facilityState, refresh, saveProfile } from '../facility.js';
 import { texts } from './texts.js';
 
 function edit() {
@@ -79,7 +79,7 @@ function editLoans() {
           renewals: Number(typed.renewals),
           forAllTools: Boolean(typed.forAllTools),
         },
-      }).then(readResources),
+      }).then(refresh),
   });
 }
 

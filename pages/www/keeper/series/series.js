@@ -7,7 +7,7 @@ import { linePlaceholder } from '../../shared/lazy.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { residentLabel } from '../day.js';
-import { bookingLabel, linkBooking, refreshBookings } from '../facility.js';
+import { bookingLabel, linkBooking, refresh } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { spanText } from '../times.js';
 import { texts } from './texts.js';
@@ -19,7 +19,7 @@ const seriesOf = polledByKey(id => requestJson('GET', `/v1/booking-series/${id}`
 const dateOf = polledByKey(id => requestJson('GET', `/v1/bookings/${id}`), 3);
 
 /** @param {string} id */
-const reload = id => Promise.all([seriesOf(id).reload(), refreshBookings()]);
+const reload = id => Promise.all([seriesOf(id).reload(), refresh()]);
 
 /** @param {string} id */
 const takeCash = id =>

@@ -6,7 +6,7 @@ import { openFormDialog } from '../../shared/forms.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, icon } from '../../shared/render.js';
-import { facilityState, readResources } from '../facility.js';
+import { facilityState, refresh } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { addNumberedUnits } from '../units.js';
 import { texts } from './texts.js';
@@ -37,7 +37,7 @@ async function create({ name, perHour, perBooking, minutes, workers, radius, tra
   });
   // The service exists even if a worker is missing, so the form must close. Its page shows the workers.
   await addNumberedUnits(resourceId, Number(workers)).catch(() => {});
-  await readResources();
+  await refresh();
   location.hash = `#/things/${resourceId}`;
 }
 

@@ -3,7 +3,7 @@ import { ApiError, requestWithRetry } from '../../shared/api.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { isRunning, runAction } from '../actions.js';
-import { bookingsByUnit, readResources } from '../facility.js';
+import { bookingsByUnit, refresh } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { addNumberedUnits } from '../units.js';
 import { texts } from './texts.js';
@@ -15,9 +15,7 @@ import { texts } from './texts.js';
  * @param {true} [lost] removes the worker although visits need them
  */
 const retire = (unit, lost) =>
-  requestWithRetry('PUT', `/v1/units/${unit.unitId}`, { condition: unit.condition, retired: true, lost }).then(
-    readResources,
-  );
+  requestWithRetry('PUT', `/v1/units/${unit.unitId}`, { condition: unit.condition, retired: true, lost }).then(refresh);
 
 /** @param {Unit} unit */
 const remove = unit =>
@@ -57,7 +55,7 @@ export function workersCard({ resourceId, units }) {
     </ul>
     <button
       ?disabled=${isRunning('worker')}
-      @click=${() => runAction('worker', () => addNumberedUnits(resourceId, 1).then(readResources))}
+      @click=${() => runAction('worker', () => addNumberedUnits(resourceId, 1).then(refresh))}
     >
       ${icon('plus')}${texts.addWorker}
     </button>

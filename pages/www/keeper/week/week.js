@@ -1,10 +1,9 @@
 /// The keeper's week: the table of bookings, with the selected booking and today's next actions beside it.
 import { requestJson } from '../../shared/api.js';
 import { dialogView } from '../../shared/forms.js';
-import { redraw, html, icon, nothing, showToast } from '../../shared/render.js';
+import { redraw, html, icon, loading, nothing, showToast } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
 import { nameOf } from '../../shared/names.js';
-import { polledByKey } from '../../shared/polling.js';
 import { lastDay } from '../../shared/end-time.js';
 import { addDays, errorMessage, formatDate, formatTime, localDate, commonTexts } from '../../shared/i18n.js';
 import { fetchAll, pageOf } from '../../shared/lists.js';
@@ -13,7 +12,7 @@ import { beginBooking, bookingSheet } from '../book.js';
 import { borrowersPath } from '../desk/people.js';
 import { beginRefusal, bookingDetails } from '../booking.js';
 import { nextActionOf } from '../day.js';
-import { bookingLabel, bookingsOfDay, facilityState, linkBooking, selectDay, today } from '../facility.js';
+import { bookingLabel, facilityState, linkBooking, refresh, selectDay, selectWeek, today } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { askToBlock } from './block.js';
 import { weekTable } from './table.js';
@@ -27,8 +26,6 @@ const MAX_NEXT = 6;
 /** From this width the side column stands beside the table. Below it, a booking opens in a dialog. */
 const wide = matchMedia('(min-width: 64em)');
 
-const bookingsOfWeek = polledByKey(monday => bookingsOfDay(monday, 7), 15);
-let seenChanges = facilityState.changes;
 let selectedId = '';
 
 const resources = () =>
@@ -171,7 +168,7 @@ function toolbar(monday) {
 /** @param {string} day any day of the week; default: today */
 export function weekPage(day) {
   const monday = mondayOf(/^\d{4}-\d\d-\d\d$/.test(day) && Date.parse(day) ? day : today());
-  facilityState.week = monday;
+  selectWeek(monday);
   selectDay(today());
   if (!resources().length || !facilityState.profile)
     return html`<main class="narrow">
@@ -181,11 +178,9 @@ export function weekPage(day) {
         <a class="button" href="#/things">${keeperTexts.tabs.things}</a>
       </div>
     </main>`;
-  const { value, error, reload } = bookingsOfWeek(monday);
-  if (seenChanges !== facilityState.changes) {
-    seenChanges = facilityState.changes;
-    reload();
-  }
+  const { loadedWeek, failure } = facilityState;
+  const value = loadedWeek?.monday === monday ? loadedWeek.bookings : null;
+  if (!value && !failure) loading.uses++;
   // A loan that was due before this week is still out.
   const bookings = value && [
     ...value,
@@ -207,10 +202,10 @@ export function weekPage(day) {
                     >${texts.bars}</small
                   >
                 </p>`
-            : error
+            : failure
               ? html`<p class="note hot" role="alert">
-                  ${icon('warn')}<span>${errorMessage(error)}</span
-                  ><button @click=${reload}>${commonTexts.again}</button>
+                  ${icon('warn')}<span>${errorMessage(failure)}</span
+                  ><button @click=${() => refresh().catch(() => {})}>${commonTexts.again}</button>
                 </p>`
               : html`<div class="card"><p class="ghost"></p></div>`
         }

@@ -348,6 +348,34 @@ class DeskPageTest extends PageTest {
     }
 
     @Test
+    void theOpenPageMergesChangesAndLoadsNoListAgain() {
+        String changes = "GET /v1/facilities/f/changes";
+        String booking = FakeFacility.booking("kitchen", "confirmed", 11, 13, "");
+        api.lists("/v1/facilities/f/resources", FakeFacility.DRILL);
+        platform.handlers.put(
+                changes,
+                request ->
+                        Map.of("revision", "1", "complete", request.toString().contains("since=")));
+        Page page = open("/keeper/#/day/" + FakeFacility.DAY, 390);
+        assertThat(page.getByText("No check-outs or returns due")).isVisible();
+        platform.requests.clear();
+
+        platform.handlers.put(
+                changes,
+                _ -> json("{'complete': true, 'revision': '2', 'bookings': [%s], 'resources': [%s]}"
+                        .formatted(booking, FakeFacility.KITCHEN)));
+        assertThat(page.locator("main")).containsText("Shared kitchen");
+        check(page, "merged-change");
+        String moved = FakeFacility.booking("kitchen", "confirmed", 35, 37, "");
+        platform.handlers.put(
+                changes, _ -> json("{'complete': true, 'revision': '3', 'bookings': [%s]}".formatted(moved)));
+
+        assertThat(page.getByText("No check-outs or returns due")).isVisible();
+        assertThat(platform.requests)
+                .noneMatch(request -> request.contains("/v1/bookings") || request.contains("/resources"));
+    }
+
+    @Test
     void aCancellationFromTheWeekHasOneDialog() {
         api.stub("POST /v1/bookings/kitchen-b/cancel", FakeFacility.booking("kitchen", "cancelled", 11, 13, ""));
         Page page = open("/keeper/#/week", 390);

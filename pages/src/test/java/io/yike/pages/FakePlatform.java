@@ -180,6 +180,10 @@ final class FakePlatform implements AutoCloseable {
         if (response == null) {
             response = api(request, exchange.getResponseHeaders());
         }
+        if (response == null && request.path().matches("/v1/facilities/[^/]+/changes")) {
+            // The keeper's page then loads its lists again, which a test may have changed.
+            response = Map.of("complete", false);
+        }
         if (response == null) {
             response = operation.statuses().contains(404) ? NOT_FOUND : Map.of();
         }
