@@ -243,12 +243,14 @@ public class Couriers {
     }
 
     /// Lists the couriers on duty who were last seen within about that distance, nearest first.
-    public List<OnDuty> listOnDutyNear(Coordinate point, double metres, Instant now) {
+    public List<OnDuty> listOnDutyNear(Coordinate point, double metres, Instant now, int limit) {
         return jdbc.sql(SELECT_ON_DUTY + """
                  AND abs(latitude - :latitude) <= :degrees
                 AND abs(longitude - :longitude) * cos(radians(:latitude)) <= :degrees
                 ORDER BY (latitude - :latitude) ^ 2 + ((longitude - :longitude) * cos(radians(:latitude))) ^ 2, courier_id
+                LIMIT :limit
                 """)
+                .param("limit", limit)
                 .params(onDutyAt(now))
                 .params(Wire.square(point, metres))
                 .query(Row.to(Couriers::onDuty))

@@ -10,9 +10,14 @@ import io.yike.dispatch.wire.Access;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -64,14 +69,27 @@ public class DeliveryAccess {
                 .orElseThrow(Access::notFound);
     }
 
-    /// Whether the caller may see the destination. Every party of the delivery may, but the store only while
-    /// it is the carrier.
-    public boolean seesDropoff(Delivery delivery) {
+    /// The deliveries, by id, of which the caller may see a detail.
+    ///
+    /// @param dropoff every party of a delivery may see the destination, but the store only while it is the carrier
+    /// @param courierName only the store and operators may see it; the buyer gets it from order-service
+    public record Details(Set<UUID> dropoff, Set<UUID> courierName) {}
+
+    public Details detailsOf(List<Delivery> visible) {
         Caller caller = caller();
-        return caller.has(Role.SERVICE)
-                || actsForCourier(caller, delivery)
-                || isBuyer(caller, delivery)
-                || (isCarrier(caller, delivery) && !delivery.state().isFinal());
+        Set<UUID> dropoff = visible.stream()
+                .filter(delivery -> caller.has(Role.SERVICE)
+                        || actsForCourier(caller, delivery)
+                        || isBuyer(caller, delivery)
+                        || (!delivery.state().isFinal() && isCarrier(caller, delivery)))
+                .map(Delivery::id)
+                .collect(Collectors.toSet());
+        Set<UUID> courierName = (caller.has(Role.OPERATOR) ? visible : ofStore(caller, visible))
+                .stream()
+                        .filter(delivery -> !delivery.isHandledByStore())
+                        .map(Delivery::id)
+                        .collect(Collectors.toSet());
+        return new Details(dropoff, courierName);
     }
 
     /// Returns the delivery if the caller may see its courier's position; otherwise responds with 404.
@@ -218,14 +236,26 @@ public class DeliveryAccess {
         return Access.actsFor(caller, leftBy, fleetId);
     }
 
-    /// A new owner finishes the deliveries that are under way, but does not see those that had ended.
     private boolean isStore(Caller caller, Delivery delivery) {
-        UUID storeId = delivery.order().storeId();
-        return caller.has(Role.STORE)
-                && caller.is("store", storeId)
-                && !(delivery.state().isFinal()
-                        && storeChains.changedHandsSince(
-                                storeId, delivery.state().at()));
+        return !ofStore(caller, List.of(delivery)).isEmpty();
+    }
+
+    /// A new owner finishes the deliveries that are under way, but does not see those that had ended.
+    private List<Delivery> ofStore(Caller caller, List<Delivery> candidates) {
+        List<Delivery> own = candidates.stream()
+                .filter(delivery -> caller.has(Role.STORE)
+                        && caller.is("store", delivery.order().storeId()))
+                .toList();
+        Map<UUID, Instant> handovers = storeChains.handovers(own.stream()
+                .filter(delivery -> delivery.state().isFinal())
+                .map(delivery -> delivery.order().storeId())
+                .toList());
+        return own.stream()
+                .filter(delivery -> !delivery.state().isFinal()
+                        || handovers
+                                .getOrDefault(delivery.order().storeId(), Instant.MIN)
+                                .isBefore(delivery.state().at()))
+                .toList();
     }
 
     private static boolean isBuyer(Caller caller, Delivery delivery) {

@@ -7,8 +7,10 @@ import io.yike.kit.event.EventOutcome;
 import io.yike.kit.jdbc.Row;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -53,13 +55,19 @@ class StoreChains {
                 ON CONFLICT (store_id) DO UPDATE SET owner_since = greatest(store_chain.owner_since, :at)""").param("store", storeId).param("at", Row.utc(at)).update();
     }
 
-    /// Whether the store changed hands at that time or later.
-    boolean changedHandsSince(UUID storeId, Instant time) {
-        return jdbc.sql("SELECT EXISTS (SELECT FROM store_chain WHERE store_id = :store AND owner_since >= :time)")
-                .param("store", storeId)
-                .param("time", Row.utc(time))
-                .query(Boolean.class)
-                .single();
+    /// Returns when each of these stores last changed hands. A store that never did is absent.
+    Map<UUID, Instant> handovers(List<UUID> storeIds) {
+        if (storeIds.isEmpty()) {
+            return Map.of();
+        }
+        return jdbc
+                .sql(
+                        "SELECT store_id, owner_since FROM store_chain WHERE store_id = ANY (:stores) AND owner_since IS NOT NULL")
+                .param("stores", storeIds.toArray(UUID[]::new))
+                .query(Row.to(row -> Map.entry(row.uuid("store_id"), row.instant("owner_since"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     boolean putIfNewer(StoreListed store, long sequence) {

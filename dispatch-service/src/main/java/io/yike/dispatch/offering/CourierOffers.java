@@ -131,6 +131,17 @@ public class CourierOffers {
                 .optional();
     }
 
+    /// Returns the open offers by the id of their delivery.
+    Map<UUID, CourierOffer> openFor(List<UUID> deliveryIds) {
+        return jdbc
+                .sql("SELECT * FROM whole_offer WHERE delivery_id = ANY (:ids) AND state = 'open'")
+                .param("ids", deliveryIds.toArray(UUID[]::new))
+                .query(Row.to(CourierOffers::offer))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(CourierOffer::deliveryId, offer -> offer));
+    }
+
     /// Counts the offers that were made for each delivery. A delivery without any is absent.
     public Map<UUID, Integer> countFor(Set<UUID> deliveryIds) {
         return jdbc

@@ -7,19 +7,27 @@ import io.yike.dispatch.couriers.domain.Courier;
 import io.yike.dispatch.couriers.domain.VehicleKind;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.Load;
+import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;
 import io.yike.travel.StraightLineTravelTimes;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /// Finds the couriers on duty who could take a delivery. It checks only their reach, load limit and shift, so it is
 /// much cheaper than a plan, and can run in a transaction.
 @Component
 class EligibleCouriers {
+
+    /// So many couriers answer most questions, and a large city has thousands in reach.
+    private static final int NEAREST = 50;
 
     private final Couriers couriers;
     private final CourierOffers offers;
@@ -31,7 +39,7 @@ class EligibleCouriers {
         this.settings = settings;
     }
 
-    /// The couriers who could take one delivery.
+    /// The couriers who could take one delivery, or the nearest of them.
     ///
     /// @param couriers nearest first
     /// @param refused those who recently declined it, missed its offer or were unassigned
@@ -47,24 +55,63 @@ class EligibleCouriers {
                                     || !other.position().at().isBefore(freshSince)));
         }
 
-        Optional<OnDuty> find(UUID courierId) {
+        /// Returns the nearest idle courier who has not had the offer.
+        Optional<OnDuty> findNotAsked() {
             return couriers.stream()
-                    .filter(each -> each.courier().id().equals(courierId))
+                    .filter(each -> each.takenSlots() == 0
+                            && !refused.contains(each.courier().id()))
                     .findFirst();
         }
     }
 
-    Eligible of(Delivery delivery, Instant now) {
-        List<OnDuty> eligible = couriers.listOnDutyNear(delivery.order().pickup(), reachMetres(), now).stream()
-                .filter(courier -> canTake(courier, delivery))
-                .toList();
-        Set<UUID> refused = eligible.isEmpty()
-                ? Set.of()
+    /// Returns the ids of the deliveries for which a courier other than this one can still get an offer.
+    Set<UUID> withOtherThan(UUID courierId, List<Delivery> deliveries, Instant now) {
+        Predicate<Eligible> hasOther = eligible -> eligible.hasOtherThan(courierId);
+        Map<UUID, Eligible> byDelivery = of(deliveries, hasOther, now);
+        return byDelivery.entrySet().stream()
+                .filter(each -> hasOther.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns the nearest couriers if they suffice, and otherwise all.
+    Eligible of(Delivery delivery, Predicate<Eligible> suffice, Instant now) {
+        return Objects.requireNonNull(of(List.of(delivery), suffice, now).get(delivery.id()));
+    }
+
+    private Map<UUID, Eligible> of(List<Delivery> deliveries, Predicate<Eligible> suffice, Instant now) {
+        if (deliveries.isEmpty()) {
+            return Map.of();
+        }
+        Coordinate centre = deliveries.getFirst().order().pickup();
+        double metres = reachMetres()
+                + deliveries.stream()
+                        .mapToDouble(each -> centre.metresTo(each.order().pickup()))
+                        .max()
+                        .orElseThrow();
+        List<OnDuty> nearest = couriers.listOnDutyNear(centre, metres, now, NEAREST);
+        Map<UUID, Set<UUID>> refused = nearest.isEmpty()
+                ? Map.of()
                 : offers.refusedSince(
-                                Set.of(delivery.id()),
-                                now.minus(settings.offers().askAgainAfter()))
-                        .getOrDefault(delivery.id(), Set.of());
-        return new Eligible(eligible, refused, now.minus(settings.positions().freshFor()));
+                        deliveries.stream().map(Delivery::id).collect(Collectors.toSet()),
+                        now.minus(settings.offers().askAgainAfter()));
+        Map<UUID, Eligible> found = among(nearest, deliveries, refused, now);
+        return nearest.size() < NEAREST || found.values().stream().allMatch(suffice)
+                ? found
+                : among(couriers.listOnDutyNear(centre, metres, now, Integer.MAX_VALUE), deliveries, refused, now);
+    }
+
+    private Map<UUID, Eligible> among(
+            List<OnDuty> onDuty, List<Delivery> deliveries, Map<UUID, Set<UUID>> refused, Instant now) {
+        return deliveries.stream()
+                .collect(Collectors.toMap(
+                        Delivery::id,
+                        delivery -> new Eligible(
+                                onDuty.stream()
+                                        .filter(courier -> canTake(courier, delivery))
+                                        .toList(),
+                                refused.getOrDefault(delivery.id(), Set.of()),
+                                now.minus(settings.positions().freshFor()))));
     }
 
     /// Whether the store is within the courier's reach, the bag fits their vehicle, and it is ready within their shift.

@@ -1,11 +1,13 @@
 package io.yike.dispatch.offering;
 
 import io.yike.dispatch.DispatchSettings;
+import io.yike.dispatch.couriers.Couriers;
 import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.offering.domain.CourierOffer;
 import io.yike.kit.deadline.Deadlines;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.springframework.stereotype.Component;
 
 /// Keeps an idle courier's offer open while no other courier can take the delivery. The check is repeated at the usual
@@ -16,13 +18,19 @@ class KeepOfferOpen {
     /// How long an offer stays valid after its next check, so that a late check never hides it.
     static final Duration EXTENSION = Duration.ofMinutes(10);
 
+    private final Couriers couriers;
     private final EligibleCouriers eligibleCouriers;
     private final CourierOffers offers;
     private final Deadlines deadlines;
     private final DispatchSettings settings;
 
     KeepOfferOpen(
-            EligibleCouriers eligibleCouriers, CourierOffers offers, Deadlines deadlines, DispatchSettings settings) {
+            Couriers couriers,
+            EligibleCouriers eligibleCouriers,
+            CourierOffers offers,
+            Deadlines deadlines,
+            DispatchSettings settings) {
+        this.couriers = couriers;
         this.eligibleCouriers = eligibleCouriers;
         this.offers = offers;
         this.deadlines = deadlines;
@@ -34,8 +42,13 @@ class KeepOfferOpen {
         if (!offer.beside().isEmpty()) {
             return false;
         }
-        EligibleCouriers.Eligible eligible = eligibleCouriers.of(delivery, now);
-        if (eligible.find(offer.courierId()).isEmpty() || eligible.hasOtherThan(offer.courierId())) {
+        boolean canStillTake = couriers.findOnDuty(offer.courierId(), now)
+                .filter(courier -> eligibleCouriers.canTake(courier, delivery))
+                .isPresent();
+        if (!canStillTake
+                || !eligibleCouriers
+                        .withOtherThan(offer.courierId(), List.of(delivery), now)
+                        .isEmpty()) {
             return false;
         }
         Instant nextCheck = now.plus(settings.offers().answerWithin());

@@ -64,7 +64,7 @@ class OfferUnplanned {
     }
 
     private boolean offer(Delivery delivery, Instant now) {
-        EligibleCouriers.Eligible eligible = eligibleCouriers.of(delivery, now);
+        EligibleCouriers.Eligible eligible = eligibleCouriers.of(delivery, OfferUnplanned::decideTheOffer, now);
         OnDuty chosen = choose(delivery, eligible, now).orElse(null);
         if (chosen == null) {
             return false;
@@ -80,15 +80,20 @@ class OfferUnplanned {
         return true;
     }
 
+    /// Whether more distant couriers would change neither who gets the offer nor how long it stays open.
+    private static boolean decideTheOffer(EligibleCouriers.Eligible nearest) {
+        return nearest.findNotAsked()
+                .filter(first -> nearest.hasOtherThan(first.courier().id()))
+                .isPresent();
+    }
+
     /// Returns the nearest idle courier who has not had the offer. Otherwise returns one who missed it, if no other
     /// courier can take it.
     private Optional<OnDuty> choose(Delivery delivery, EligibleCouriers.Eligible eligible, Instant now) {
         List<OnDuty> idle = eligible.couriers().stream()
                 .filter(each -> each.takenSlots() == 0)
                 .toList();
-        Optional<OnDuty> notAsked = idle.stream()
-                .filter(each -> !eligible.refused().contains(each.courier().id()))
-                .findFirst();
+        Optional<OnDuty> notAsked = eligible.findNotAsked();
         if (notAsked.isPresent() || idle.isEmpty()) {
             return notAsked;
         }

@@ -13,9 +13,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -89,10 +92,7 @@ public class OpenDeliveries {
                         limit));
         Capped<Delivery> open = Capped.of(
                 MAX_LISTED,
-                limit -> pending.items().stream()
-                        .filter(delivery -> isOpenTo(courier, delivery, now))
-                        .limit(limit)
-                        .toList());
+                limit -> openTo(courier, pending.items(), now).limit(limit).toList());
         return new Capped<>(open.items(), open.isCut() || pending.isCut());
     }
 
@@ -133,7 +133,8 @@ public class OpenDeliveries {
     private Optional<CourierOffer> offerTo(UUID courierId, Delivery locked) {
         Instant now = clock.instant();
         return findIdle(courierId, now)
-                .filter(courier -> isOpenTo(courier, locked, now))
+                .filter(courier ->
+                        openTo(courier, List.of(locked), now).findAny().isPresent())
                 .flatMap(courier -> {
                     withdrawOffers.withdrawFor(locked.id(), now);
                     return makeOffer.store(
@@ -149,25 +150,37 @@ public class OpenDeliveries {
         return couriers.findOnDuty(courierId, now).filter(courier -> courier.takenSlots() == 0);
     }
 
-    private boolean isOpenTo(OnDuty courier, Delivery delivery, Instant now) {
-        if (!(delivery.state() instanceof DeliveryState.Pending) || !eligibleCouriers.canTake(courier, delivery)) {
-            return false;
+    /// The stream is lazy, because each element needs travel times.
+    private Stream<Delivery> openTo(OnDuty courier, List<Delivery> candidates, Instant now) {
+        List<Delivery> possible = candidates.stream()
+                .filter(each ->
+                        each.state() instanceof DeliveryState.Pending && eligibleCouriers.canTake(courier, each))
+                .toList();
+        if (possible.isEmpty()) {
+            return Stream.empty();
         }
-        Instant setsOut =
-                trips.estimate(delivery, courier.position().point(), now).setsOut();
-        if (setsOut.isAfter(now.plus(settings.assignment().horizon()))) {
-            return false;
-        }
-        Optional<CourierOffer> open = offers.findOpenFor(delivery.id());
-        if (open.isPresent()) {
-            return open.get().keptOpen();
-        }
-        boolean hasWaited = delivery.bag().ready()
-                && !delivery.bag().readyAt().plus(READY_FOR).isAfter(now)
-                && !setsOut.isAfter(now);
-        return hasWaited
-                || !eligibleCouriers
-                        .of(delivery, now)
-                        .hasOtherThan(courier.courier().id());
+        Map<UUID, CourierOffer> openOffers =
+                offers.openFor(possible.stream().map(Delivery::id).toList());
+        Set<UUID> withOtherCourier = eligibleCouriers.withOtherThan(
+                courier.courier().id(),
+                possible.stream()
+                        .filter(each -> !openOffers.containsKey(each.id()))
+                        .toList(),
+                now);
+        return possible.stream().filter(delivery -> {
+            Instant setsOut =
+                    trips.estimate(delivery, courier.position().point(), now).setsOut();
+            if (setsOut.isAfter(now.plus(settings.assignment().horizon()))) {
+                return false;
+            }
+            CourierOffer open = openOffers.get(delivery.id());
+            if (open != null) {
+                return open.keptOpen();
+            }
+            boolean hasWaited = delivery.bag().ready()
+                    && !delivery.bag().readyAt().plus(READY_FOR).isAfter(now)
+                    && !setsOut.isAfter(now);
+            return hasWaited || !withOtherCourier.contains(delivery.id());
+        });
     }
 }

@@ -45,30 +45,34 @@ class DeliveryViews {
     }
 
     List<DeliveryJson> of(List<Delivery> deliveries) {
+        DeliveryAccess.Details details = access.detailsOf(deliveries);
         List<UUID> visibleCourierIds = deliveries.stream()
-                .flatMap(delivery -> visibleCourierId(delivery).stream())
+                .flatMap(delivery -> visibleCourierId(delivery, details).stream())
                 .toList();
         Map<UUID, String> names = visibleCourierIds.isEmpty() ? Map.of() : couriers.names(visibleCourierIds);
         Set<UUID> nearStore = geofence.nearTheirStore(deliveries.stream()
-                .filter(delivery -> visibleCourierId(delivery).isPresent())
+                .filter(delivery -> visibleCourierId(delivery, details).isPresent())
                 .toList());
         return deliveries.stream()
-                .map(delivery -> DeliveryWire.of(delivery, access.seesDropoff(delivery))
-                        .rideMetres(access.seesDropoff(delivery) ? distances.wholeMetres(delivery.order()) : null)
+                .map(delivery -> DeliveryWire.of(delivery, details.dropoff().contains(delivery.id()))
+                        .rideMetres(
+                                details.dropoff().contains(delivery.id())
+                                        ? distances.wholeMetres(delivery.order())
+                                        : null)
                         .courierOverdueAt(WireValues.timeOrNull(
                                 delivery.findCourierOverdueAt(settings.waits().courierWanted())
                                         .orElse(null)))
                         .courierNearby(nearStore.contains(delivery.id()) ? Boolean.TRUE : null)
-                        .courierName(visibleCourierId(delivery).map(names::get).orElse(null)))
+                        .courierName(visibleCourierId(delivery, details)
+                                .map(names::get)
+                                .orElse(null)))
                 .toList();
     }
 
-    /// Returns the id of the courier whose name the caller may see: only the store and operators may. The buyer
-    /// gets the name from order-service.
-    private Optional<UUID> visibleCourierId(Delivery delivery) {
+    private static Optional<UUID> visibleCourierId(Delivery delivery, DeliveryAccess.Details details) {
         return delivery.state()
                 .findAssignment()
-                .filter(_ -> !delivery.isHandledByStore() && access.isStoreOrOperator(delivery))
+                .filter(_ -> details.courierName().contains(delivery.id()))
                 .map(CourierAssignment::courierId);
     }
 }
