@@ -10,7 +10,9 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -160,17 +162,25 @@ class Circles {
     }
 
     /// Returns the newest entries first.
-    List<HistoryEntry> history(String circleId) {
-        return jdbc.sql("""
-                        SELECT version, at, grade, page @> '{"isPopulationEstimated": true}' AS is_estimated
-                          FROM circle_version WHERE circle_id = :id ORDER BY version DESC LIMIT 1000""")
-                .param("id", circleId)
-                .query(Row.to(row -> new HistoryEntry(
-                        row.integer("version"),
-                        row.instant("at"),
-                        row.findText("grade").orElse(null),
-                        row.flag("is_estimated"))))
-                .list();
+    Map<String, List<HistoryEntry>> histories(List<String> circleIds) {
+        return jdbc
+                .sql("""
+                        SELECT id, version, at, grade, page @> '{"isPopulationEstimated": true}' AS is_estimated
+                          FROM unnest(CAST(:ids AS text[])) AS id,
+                               LATERAL (SELECT * FROM circle_version WHERE circle_id = id ORDER BY version DESC LIMIT 1000) v
+                         ORDER BY version DESC""")
+                .param("ids", circleIds.toArray(String[]::new))
+                .query(Row.to(row -> Map.entry(
+                        row.text("id"),
+                        new HistoryEntry(
+                                row.integer("version"),
+                                row.instant("at"),
+                                row.findText("grade").orElse(null),
+                                row.flag("is_estimated")))))
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     private Version version(Row row) throws SQLException {

@@ -31,6 +31,8 @@ import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -61,8 +63,8 @@ class CirclesController implements CirclesApi {
 
     @Override
     public ResponseEntity<CircleListJson> listCircles() {
-        return ResponseEntity.ok(
-                new CircleListJson(circles.list().stream().map(this::json).toList()));
+        List<Version> latest = circles.list();
+        return ResponseEntity.ok(new CircleListJson(json(latest, histories(latest), null)));
     }
 
     @Override
@@ -111,16 +113,46 @@ class CirclesController implements CirclesApi {
         return "\"" + text.replace("\"", "\"\"") + "\"";
     }
 
+    private Map<String, List<HistoryEntry>> histories(List<Version> versions) {
+        return circles.histories(
+                versions.stream().map(version -> version.circle().id()).toList());
+    }
+
     private CircleJson json(Version version) {
-        Circle circle = version.circle();
-        Page page = version.page();
-        Figures figures = page.figures();
-        List<HistoryEntry> versions = circles.history(circle.id());
-        Instant until = versions.stream()
+        Map<String, List<HistoryEntry>> histories = histories(List.of(version));
+        Instant until = histories.getOrDefault(version.circle().id(), List.of()).stream()
                 .filter(entry -> entry.number() == version.number() + 1)
                 .findFirst()
                 .map(HistoryEntry::at)
                 .orElse(null);
+        return json(List.of(version), histories, until).getFirst();
+    }
+
+    /// Converts versions of different circles.
+    ///
+    /// @param until when they were replaced; null for the latest
+    private List<CircleJson> json(
+            List<Version> versions, Map<String, List<HistoryEntry>> histories, @Nullable Instant until) {
+        Rules rules = rulebooks.rules();
+        Map<String, Satisfaction> satisfactions = surveys.ofCircles(
+                versions.stream()
+                        .map(Version::circle)
+                        .map(circle -> new Surveys.Area(
+                                circle.id(), circle.point(), Pace.USUAL.metresIn(circle.minutes(), rules)))
+                        .toList(),
+                until);
+        return versions.stream()
+                .map(version -> json(
+                                version, histories.getOrDefault(version.circle().id(), List.of()))
+                        .satisfaction(satisfaction(Objects.requireNonNull(
+                                satisfactions.get(version.circle().id())))))
+                .toList();
+    }
+
+    private static CircleJson json(Version version, List<HistoryEntry> versions) {
+        Circle circle = version.circle();
+        Page page = version.page();
+        Figures figures = page.figures();
         return new CircleJson()
                 .households(figures == null ? null : figures.households())
                 .chainPercent(figures == null ? null : figures.chainPercent())
@@ -144,8 +176,6 @@ class CirclesController implements CirclesApi {
                         .map(one -> new CircleCategoryJson(
                                 one.category(), TierJson.fromValue(wireValue(one.tier())), one.outlets()))
                         .toList())
-                .satisfaction(satisfaction(surveys.ofCircle(
-                        circle.id(), circle.point(), Pace.USUAL.metresIn(circle.minutes(), rulebooks.rules()), until)))
                 .versions(versions.stream()
                         .map(entry -> new CircleVersionJson(entry.number(), time(entry.at()))
                                 .grade(entry.grade())

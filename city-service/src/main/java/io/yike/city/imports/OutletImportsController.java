@@ -9,6 +9,7 @@ import io.yike.city.imports.ImportOutlets.DecisionResult;
 import io.yike.city.imports.OutletImports.ImportLine;
 import io.yike.city.imports.OutletImports.OutletImport;
 import io.yike.city.imports.OutletImports.Verdict;
+import io.yike.city.outlets.Outlet;
 import io.yike.city.outlets.Outlets;
 import io.yike.city.register.Entry;
 import io.yike.city.register.ImportSettings;
@@ -37,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
@@ -149,7 +151,7 @@ class OutletImportsController implements OutletImportsApi {
                         after == null ? 0 : after.line(),
                         fetchLimit),
                 last -> new Cursor(outletImport.importedAt(), importId, Math.toIntExact(last.number())));
-        return ResponseEntity.ok(new ImportLinePageJson(page.map(this::json)).nextCursor(page.nextCursor()));
+        return ResponseEntity.ok(new ImportLinePageJson(json(page.items())).nextCursor(page.nextCursor()));
     }
 
     @Override
@@ -168,7 +170,8 @@ class OutletImportsController implements OutletImportsApi {
             case REFUSE -> new Decision.Refuse();
         };
         return switch (importOutlets.decide(importId, line, decision, Boolean.TRUE.equals(body.getAlike()))) {
-            case DecisionResult.Done(ImportLine decided) -> ResponseEntity.ok(json(decided));
+            case DecisionResult.Done(ImportLine decided) ->
+                ResponseEntity.ok(json(List.of(decided)).getFirst());
             case DecisionResult.NoSuchLine() -> throw Refusals.notFound();
             case DecisionResult.NotUnderReview() ->
                 throw Refusals.conflict("line_decided", "The line is not marked for review");
@@ -198,7 +201,13 @@ class OutletImportsController implements OutletImportsApi {
                 .importedAt(time(outletImport.importedAt()));
     }
 
-    private ImportLineJson json(ImportLine line) {
+    private List<ImportLineJson> json(List<ImportLine> lines) {
+        Map<UUID, Outlet> candidates = outlets.findAll(
+                lines.stream().flatMap(line -> line.candidates().stream()).toList());
+        return lines.stream().map(line -> json(line, candidates)).toList();
+    }
+
+    private static ImportLineJson json(ImportLine line, Map<UUID, Outlet> candidates) {
         Entry entry = line.entry();
         Coordinate place = entry.place();
         return new ImportLineJson()
@@ -211,7 +220,7 @@ class OutletImportsController implements OutletImportsApi {
                 .categories(entry.kind() == null ? List.of() : List.of(entry.kind()))
                 .outletId(line.outletId())
                 .candidates(line.candidates().stream()
-                        .flatMap(id -> outlets.find(id).stream())
+                        .flatMap(id -> Stream.ofNullable(candidates.get(id)))
                         .map(outlet -> new SameOutletJson()
                                 .outletId(outlet.id())
                                 .name(outlet.profile().name())

@@ -98,8 +98,9 @@ class FindOutlets {
                     .map(request -> withSkill(place, request, query, limit))
                     .orElse(List.of());
         }
-        List<Nearby> near = oncePerOutlet(within(place, FIRST_RADIUS_METRES, query), limit);
-        return near.size() < limit ? oncePerOutlet(within(place, MAX_RADIUS_METRES, query), limit) : near;
+        Predicate<Outlet> matches = filter(query);
+        List<Nearby> near = oncePerOutlet(within(place, FIRST_RADIUS_METRES, query, matches), limit);
+        return near.size() < limit ? oncePerOutlet(within(place, MAX_RADIUS_METRES, query, matches), limit) : near;
     }
 
     /// Returns the outlets that match the search words, nearest first.
@@ -107,8 +108,9 @@ class FindOutlets {
     /// If the words name a thing, such as a heel, outlets with the skill to repair it match too, unless the text
     /// matches only outlets without that skill: 包子 asks for buns, although it contains 包, a bag.
     List<Nearby> matching(String searchText, Coordinate place, OutletQuery query, int limit) {
-        List<Nearby> near =
-                within(place, MAX_RADIUS_METRES, query).limit(TEXT_CANDIDATES).toList();
+        List<Nearby> near = within(place, MAX_RADIUS_METRES, query, filter(query))
+                .limit(TEXT_CANDIDATES)
+                .toList();
         Rules rules = rulebooks.rules();
         Set<Nearby> byText = Set.copyOf(
                 TextSearch.everyday().rank(searchText, near, (nearby, text) -> describe(nearby, rules, text)));
@@ -139,9 +141,9 @@ class FindOutlets {
     }
 
     /// Returns the matching locations within a radius, nearest first.
-    private Stream<Nearby> within(Coordinate place, double metres, OutletQuery query) {
+    private Stream<Nearby> within(Coordinate place, double metres, OutletQuery query, Predicate<Outlet> matches) {
         return outlets.around(place, metres, query.category()).stream()
-                .filter(filter(query))
+                .filter(matches)
                 .flatMap(Location::of)
                 .map(location -> result(location, location.point().metresTo(place), query))
                 .filter(nearby -> nearby.metres() <= metres && matchesAtItsStop(nearby, query))

@@ -24,8 +24,10 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -145,6 +147,16 @@ public class Outlets {
                 .param("id", outletId)
                 .query(Row.to(this::outlet))
                 .optional();
+    }
+
+    public Map<UUID, Outlet> findAll(List<UUID> outletIds) {
+        return jdbc
+                .sql(COLUMNS + "WHERE outlet_id = ANY (:ids)")
+                .param("ids", outletIds.toArray(UUID[]::new))
+                .query(Row.to(this::outlet))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Outlet::id, outlet -> outlet));
     }
 
     /// An outlet that has served a customer.

@@ -11,6 +11,7 @@ import io.yike.city.outlets.Outlet.Profile;
 import io.yike.city.outlets.Sources.Statement;
 import io.yike.city.outlets.SplitOutlet.SplitResult;
 import io.yike.city.rules.Rulebooks;
+import io.yike.city.rules.Rules;
 import io.yike.city.rules.Rules.Liveness;
 import io.yike.city.wire.Hours;
 import io.yike.city.wire.Places;
@@ -109,7 +110,8 @@ class OutletsController implements OutletsApi {
             @Nullable String cursor,
             Integer limit,
             @Nullable String q) {
-        if (category != null && rulebooks.rules().find(category).isEmpty()) {
+        Rules rules = rulebooks.rules();
+        if (category != null && rules.find(category).isEmpty()) {
             throw Refusals.unknownCategory("category");
         }
         Coordinate place = Places.coordinate(lat, lng);
@@ -126,7 +128,7 @@ class OutletsController implements OutletsApi {
             Map<UUID, List<Sources.SourceKey>> sourcesByOutlet =
                     sourcesByOutlet(near.stream().map(Nearby::outlet).toList());
             return ResponseEntity.ok(new OutletPageJson(near.stream()
-                    .map(one -> json(one.outlet(), sourcesByOutlet, at)
+                    .map(one -> json(one.outlet(), sourcesByOutlet, at, rules.liveness())
                             .stop(one.stop() == null ? null : json(one.stop()))
                             .isOpen(one.isOpen())
                             .distanceMetres((int) Math.round(one.metres())))
@@ -137,14 +139,13 @@ class OutletsController implements OutletsApi {
         }
         Page<Outlet> page = Page.of(
                 limit,
-                fetchLimit -> outlets.list(
-                        query, clock.instant(), rulebooks.rules().liveness(), Page.after(cursor), fetchLimit),
+                fetchLimit -> outlets.list(query, clock.instant(), rules.liveness(), Page.after(cursor), fetchLimit),
                 last -> new Cursor(last.addedAt(), last.id()));
         List<Outlet> pageOutlets =
                 page.items().stream().filter(findOutlets.filter(query)).toList();
         Map<UUID, List<Sources.SourceKey>> sourcesByOutlet = sourcesByOutlet(pageOutlets);
         return ResponseEntity.ok(new OutletPageJson(pageOutlets.stream()
-                        .map(one -> json(one, sourcesByOutlet, at))
+                        .map(one -> json(one, sourcesByOutlet, at, rules.liveness()))
                         .toList())
                 .nextCursor(page.nextCursor()));
     }
@@ -270,7 +271,11 @@ class OutletsController implements OutletsApi {
         List<Coordinate> missed = maintainOutlets.missedStops(outlet);
         Timetable timetable = outlet.timetable();
         return response.eTag(EntityTag.of(outlet.version()))
-                .body(json(outlet, sourcesByOutlet(List.of(outlet)), null)
+                .body(json(
+                                outlet,
+                                sourcesByOutlet(List.of(outlet)),
+                                null,
+                                rulebooks.rules().liveness())
                         .stops(outlet.profile().stops().stream()
                                 .map(stop -> json(stop)
                                         .reportedMissing(missed.contains(timetable.placeOf(stop)) ? true : null))
@@ -308,9 +313,11 @@ class OutletsController implements OutletsApi {
     }
 
     private OutletJson json(
-            Outlet outlet, Map<UUID, List<Sources.SourceKey>> sourcesByOutlet, @Nullable Instant openAt) {
+            Outlet outlet,
+            Map<UUID, List<Sources.SourceKey>> sourcesByOutlet,
+            @Nullable Instant openAt,
+            Liveness rules) {
         Instant now = clock.instant();
-        Liveness rules = rulebooks.rules().liveness();
         Profile profile = outlet.profile();
         List<Sources.SourceKey> outletSources = sourcesByOutlet.getOrDefault(outlet.id(), List.of());
         return new OutletJson()

@@ -20,8 +20,10 @@ import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -183,14 +185,21 @@ public class Projects {
                 .list();
     }
 
-    List<Change> history(UUID projectId) {
-        return jdbc.sql("SELECT * FROM project_change WHERE project_id = :id ORDER BY version")
-                .param("id", projectId)
-                .query(Row.to(row -> new Change(
-                        constant(State.class, row.text("state")),
-                        row.instant("at"),
-                        row.findText("reason").orElse(null))))
-                .list();
+    /// Returns each project's changes, oldest first.
+    Map<UUID, List<Change>> histories(List<UUID> projectIds) {
+        return jdbc
+                .sql("SELECT * FROM project_change WHERE project_id = ANY (:ids) ORDER BY version")
+                .param("ids", projectIds.toArray(UUID[]::new))
+                .query(Row.to(row -> Map.entry(
+                        row.uuid("project_id"),
+                        new Change(
+                                constant(State.class, row.text("state")),
+                                row.instant("at"),
+                                row.findText("reason").orElse(null)))))
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     private static Project project(Row row) throws SQLException {

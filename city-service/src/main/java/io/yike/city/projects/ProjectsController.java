@@ -8,7 +8,6 @@ import io.yike.city.CitySettings;
 import io.yike.city.projects.Project.Plan;
 import io.yike.city.projects.Project.State;
 import io.yike.city.projects.RunProject.StepResult;
-import io.yike.city.projects.Surveys.Survey;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
@@ -29,7 +28,10 @@ import io.yike.kit.security.Role;
 import java.net.URI;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -80,7 +82,7 @@ class ProjectsController implements ProjectsApi {
                         Page.after(cursor),
                         fetchLimit),
                 last -> new Cursor(last.madeAt(), last.id()));
-        return ResponseEntity.ok(new ProjectPageJson(page.map(this::json)).nextCursor(page.nextCursor()));
+        return ResponseEntity.ok(new ProjectPageJson(json(page.items())).nextCursor(page.nextCursor()));
     }
 
     private LocalDate today() {
@@ -152,8 +154,29 @@ class ProjectsController implements ProjectsApi {
     }
 
     private ProjectJson json(Project project) {
+        return json(List.of(project)).getFirst();
+    }
+
+    private List<ProjectJson> json(List<Project> page) {
+        List<UUID> ids = page.stream().map(Project::id).toList();
+        var votes = wishes.votes(page.stream()
+                .flatMap(project -> Stream.ofNullable(project.wishId()))
+                .toList());
+        var satisfactions = surveys.latestOfProjects(ids);
+        var histories = projects.histories(ids);
+        return page.stream()
+                .map(project -> json(project, histories.getOrDefault(project.id(), List.of()))
+                        .wishes(Optional.ofNullable(project.wishId())
+                                .map(votes::get)
+                                .orElse(0))
+                        .satisfaction(Optional.ofNullable(satisfactions.get(project.id()))
+                                .map(SurveysController::satisfaction)
+                                .orElse(null)))
+                .toList();
+    }
+
+    private ProjectJson json(Project project, List<Projects.Change> history) {
         Plan plan = project.plan();
-        UUID wishId = project.wishId();
         return new ProjectJson()
                 .projectId(project.id())
                 .category(project.category())
@@ -168,15 +191,7 @@ class ProjectsController implements ProjectsApi {
                 .promise(plan == null ? null : plan.promise())
                 .priceCeiling(plan == null ? null : plan.priceCeiling())
                 .outletId(project.outletId())
-                .wishes(
-                        wishId == null
-                                ? 0
-                                : wishes.find(wishId).map(Wishes.Wish::votes).orElse(0))
-                .satisfaction(surveys.findLatestOfProject(project.id())
-                        .map(Survey::satisfaction)
-                        .map(SurveysController::satisfaction)
-                        .orElse(null))
-                .history(projects.history(project.id()).stream()
+                .history(history.stream()
                         .map(change -> new ProjectChangeJson()
                                 .state(ProjectStateJson.fromValue(wireValue(change.state())))
                                 .at(time(change.at()))

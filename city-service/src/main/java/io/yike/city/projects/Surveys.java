@@ -12,8 +12,10 @@ import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -95,12 +97,19 @@ public class Surveys {
     }
 
     /// Returns the latest survey about a project.
-    Optional<Survey> findLatestOfProject(UUID projectId) {
-        return jdbc.sql(COLUMNS + "WHERE project_id = :id ORDER BY asked_at DESC LIMIT 1")
+    /// Returns the result of each project's latest survey, by the project's id.
+    Map<UUID, Satisfaction> latestOfProjects(List<UUID> projectIds) {
+        return jdbc
+                .sql(COLUMNS + """
+                        WHERE survey_id IN (SELECT DISTINCT ON (project_id) survey_id FROM survey
+                                             WHERE project_id = ANY (:ids) ORDER BY project_id, asked_at DESC)""")
                 .param("resident", null)
-                .param("id", projectId)
-                .query(Row.to(Surveys::survey))
-                .optional();
+                .param("ids", projectIds.toArray(UUID[]::new))
+                .query(Row.to(
+                        row -> Map.entry(row.uuid("project_id"), survey(row).satisfaction())))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// Whether a survey about the project closes after the given time.
@@ -112,29 +121,52 @@ public class Surveys {
                 .single();
     }
 
+    /// The area of a circle.
+    public record Area(String circleId, Coordinate centre, double metres) {}
+
     /// Sums the answers to the latest survey about a circle and to the surveys about projects in it.
     ///
     /// @param metres how far the circle extends to each side of its centre
     /// @param until counts only earlier answers; null for all
-    public Satisfaction ofCircle(String circleId, Coordinate centre, double metres, @Nullable Instant until) {
-        double degrees = metres / METRES_PER_DEGREE;
-        return jdbc.sql("""
-                        SELECT count(*)::int AS answers, count(*) FILTER (WHERE satisfied)::int AS satisfied_answers
-                          FROM survey_answer JOIN survey USING (survey_id) LEFT JOIN project USING (project_id)
-                         WHERE survey_answer.at < coalesce(CAST(:until AS timestamptz), 'infinity')
-                           AND (survey_id = (SELECT survey_id FROM survey
-                                              WHERE circle_id = :circle AND asked_at < coalesce(CAST(:until AS timestamptz), 'infinity')
-                                              ORDER BY asked_at DESC LIMIT 1)
-                             OR project.latitude BETWEEN :latitude - :degrees AND :latitude + :degrees
-                           AND project.longitude BETWEEN :longitude - :degrees / cos(radians(:latitude))
-                                                     AND :longitude + :degrees / cos(radians(:latitude)))""")
+    public Map<String, Satisfaction> ofCircles(List<Area> areas, @Nullable Instant until) {
+        return jdbc
+                .sql("""
+                        SELECT area.id, answers, satisfied_answers
+                          FROM unnest(CAST(:ids AS text[]), CAST(:latitudes AS float8[]), CAST(:longitudes AS float8[]),
+                                      CAST(:degrees AS float8[])) AS area (id, latitude, longitude, degrees),
+                               LATERAL (
+                            SELECT count(*)::int AS answers, count(*) FILTER (WHERE satisfied)::int AS satisfied_answers
+                              FROM survey_answer JOIN survey USING (survey_id) LEFT JOIN project USING (project_id)
+                             WHERE survey_answer.at < coalesce(CAST(:until AS timestamptz), 'infinity')
+                               AND (survey_id = (SELECT survey_id FROM survey
+                                                  WHERE circle_id = area.id
+                                                    AND asked_at < coalesce(CAST(:until AS timestamptz), 'infinity')
+                                                  ORDER BY asked_at DESC LIMIT 1)
+                                    OR abs(project.latitude - area.latitude) <= degrees
+                                       AND abs(project.longitude - area.longitude) <= degrees / cos(radians(area.latitude)))
+                               ) AS counted""")
                 .param("until", timeOrNull(until), Types.TIMESTAMP_WITH_TIMEZONE)
-                .param("circle", circleId)
-                .param("latitude", centre.latitude())
-                .param("longitude", centre.longitude())
-                .param("degrees", degrees)
-                .query(Row.to(row -> new Satisfaction(row.integer("answers"), row.integer("satisfied_answers"))))
-                .single();
+                .param("ids", areas.stream().map(Area::circleId).toArray(String[]::new))
+                .param(
+                        "latitudes",
+                        areas.stream()
+                                .mapToDouble(area -> area.centre().latitude())
+                                .toArray())
+                .param(
+                        "longitudes",
+                        areas.stream()
+                                .mapToDouble(area -> area.centre().longitude())
+                                .toArray())
+                .param(
+                        "degrees",
+                        areas.stream()
+                                .mapToDouble(area -> area.metres() / METRES_PER_DEGREE)
+                                .toArray())
+                .query(Row.to(row -> Map.entry(
+                        row.text("id"), new Satisfaction(row.integer("answers"), row.integer("satisfied_answers")))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     boolean circleExists(String circleId) {

@@ -5,6 +5,7 @@ import static io.yike.kit.wire.WireValues.wireValue;
 
 import io.yike.city.projects.Surveys.Survey;
 import io.yike.city.rules.Rulebooks;
+import io.yike.city.rules.Rules;
 import io.yike.city.walking.CityMap.Pace;
 import io.yike.city.wire.ActingResident;
 import io.yike.city.wire.Places;
@@ -72,17 +73,24 @@ class SurveysController implements SurveysApi {
             @Nullable UUID residentId, @Nullable Double lat, @Nullable Double lng) {
         Caller caller = currentCaller.get();
         caller.require(Role.RESIDENT, Role.AGENT, Role.OPERATOR);
+        Rules rules = rulebooks.rules();
         Capped<Survey> visible = Capped.of(
                 MAX_LISTED,
                 limit -> caller.has(Role.OPERATOR)
                         ? surveys.list(limit)
                         : surveysFor(
-                                actingResident.resident(caller, residentId), null, Places.coordinate(lat, lng), limit));
-        return ResponseEntity.ok(new SurveyListJson(visible.map(this::json)).truncated(visible.truncated()));
+                                actingResident.resident(caller, residentId),
+                                null,
+                                Places.coordinate(lat, lng),
+                                rules,
+                                limit));
+        return ResponseEntity.ok(
+                new SurveyListJson(visible.map(survey -> json(survey, rules))).truncated(visible.truncated()));
     }
 
-    private List<Survey> surveysFor(UUID residentId, @Nullable UUID surveyId, @Nullable Coordinate home, int limit) {
-        double metres = Pace.USUAL.metresIn(WALK_MINUTES, rulebooks.rules()) / DETOUR;
+    private List<Survey> surveysFor(
+            UUID residentId, @Nullable UUID surveyId, @Nullable Coordinate home, Rules rules, int limit) {
+        double metres = Pace.USUAL.metresIn(WALK_MINUTES, rules) / DETOUR;
         return surveys.listFor(residentId, surveyId, home, metres, clock.instant(), limit);
     }
 
@@ -119,7 +127,7 @@ class SurveysController implements SurveysApi {
             @Nullable Double lat,
             @Nullable Double lng) {
         UUID respondentId = actingResident.resident(currentCaller.get(), residentId);
-        Survey survey = surveysFor(respondentId, surveyId, Places.coordinate(lat, lng), 1).stream()
+        Survey survey = surveysFor(respondentId, surveyId, Places.coordinate(lat, lng), rulebooks.rules(), 1).stream()
                 .findFirst()
                 .orElseThrow(Refusals::notFound);
         if (!clock.instant().isBefore(survey.closesAt())) {
@@ -130,6 +138,10 @@ class SurveysController implements SurveysApi {
     }
 
     private SurveyJson json(Survey survey) {
+        return json(survey, rulebooks.rules());
+    }
+
+    private static SurveyJson json(Survey survey, Rules rules) {
         Satisfaction satisfaction = survey.satisfaction();
         boolean isAnswered = satisfaction.answers() > 0;
         return new SurveyJson()
@@ -144,8 +156,7 @@ class SurveysController implements SurveysApi {
                 .satisfiedPercent(isAnswered ? satisfaction.percent() : null)
                 .from(isAnswered ? satisfaction.lowerBound() : null)
                 .to(isAnswered ? satisfaction.upperBound() : null)
-                .verdict(SurveyJson.VerdictEnum.fromValue(
-                        wireValue(satisfaction.judge(rulebooks.rules().surveys()))))
+                .verdict(SurveyJson.VerdictEnum.fromValue(wireValue(satisfaction.judge(rules.surveys()))))
                 .answered(survey.answered());
     }
 

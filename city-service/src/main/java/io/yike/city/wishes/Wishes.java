@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -143,6 +144,17 @@ public class Wishes implements SmartInitializingSingleton {
                 .param("id", wishId)
                 .query(Row.to(this::wish))
                 .optional();
+    }
+
+    /// Returns the number of votes by wish.
+    public Map<UUID, Integer> votes(List<UUID> wishIds) {
+        return jdbc
+                .sql("SELECT wish_id, count(*)::int AS votes FROM vote WHERE wish_id = ANY (:ids) GROUP BY wish_id")
+                .param("ids", wishIds.toArray(UUID[]::new))
+                .query(Row.to(row -> Map.entry(row.uuid("wish_id"), row.integer("votes"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// Locks the row until the transaction ends.

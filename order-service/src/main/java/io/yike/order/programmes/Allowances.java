@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -61,23 +62,54 @@ public class Allowances {
             Map<String, Integer> pieces,
             Map<String, Integer> handedOver) {}
 
+    /// A member of a programme on one day.
+    public record MemberDay(Programme programme, Member member, LocalDate day) {
+
+        LocalDate periodStart() {
+            return programme.period().startOf(day);
+        }
+    }
+
+    private record Use(UUID holderId, LocalDate periodStart, String sku, int used) {}
+
     /// Returns what the member has left in the period that contains the day.
     public Allowance of(Programme programme, Member member, LocalDate day) {
-        LocalDate start = programme.period().startOf(day);
-        Map<String, Integer> used = new HashMap<>();
-        jdbc.sql("""
-                select sku, used::int from programme_use
-                where holder_id in (:member, :household) and period_start = :start
+        return of(List.of(new MemberDay(programme, member, day))).getFirst();
+    }
+
+    public List<Allowance> of(List<MemberDay> wanted) {
+        List<Use> uses = jdbc.sql("""
+                select holder_id, period_start, sku, used::int from programme_use
+                where holder_id = any(:holders) and period_start = any(:starts::date[])
                 """)
-                .param("member", member.id())
-                .param("household", member.householdId())
-                .param("start", start)
-                .query(Row.to(row -> Map.entry(row.text("sku"), row.integer("used"))))
-                .list()
-                .forEach(entry -> used.put(entry.getKey(), entry.getValue()));
+                .param(
+                        "holders",
+                        wanted.stream()
+                                .flatMap(one -> Stream.of(
+                                        one.member().id(), one.member().householdId()))
+                                .toArray(UUID[]::new))
+                .param(
+                        "starts",
+                        wanted.stream().map(one -> one.periodStart().toString()).toArray(String[]::new))
+                .query(Row.to(row -> new Use(
+                        row.uuid("holder_id"),
+                        LocalDate.parse(row.text("period_start")),
+                        row.text("sku"),
+                        row.integer("used"))))
+                .list();
+        return wanted.stream().map(one -> allowance(one, uses)).toList();
+    }
+
+    private static Allowance allowance(MemberDay wanted, List<Use> uses) {
+        Member member = wanted.member();
+        Map<String, Integer> used = new HashMap<>();
+        uses.stream()
+                .filter(use -> use.periodStart().equals(wanted.periodStart())
+                        && (use.holderId().equals(member.id()) || use.holderId().equals(member.householdId())))
+                .forEach(use -> used.put(use.sku(), use.used()));
         int subsidy = used.getOrDefault(SUBSIDY, 0);
         used.remove(SUBSIDY);
-        return new Allowance(programme, member, start, subsidy, used);
+        return new Allowance(wanted.programme(), member, wanted.periodStart(), subsidy, used);
     }
 
     /// Checks a basket for a quote. It reserves nothing.

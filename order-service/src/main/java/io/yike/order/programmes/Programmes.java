@@ -9,9 +9,11 @@ import io.yike.order.wire.Rows;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -62,6 +64,16 @@ public class Programmes {
                 .param("id", id)
                 .query(Row.to(Programmes::programme))
                 .optional();
+    }
+
+    public Map<UUID, Programme> findAll(List<UUID> ids) {
+        return jdbc
+                .sql("select *, to_json(store_ids) as stores from programme where id = any(:ids)")
+                .param("ids", ids.toArray(UUID[]::new))
+                .query(Row.to(Programmes::programme))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Programme::id, programme -> programme));
     }
 
     /// Lists programmes, newest first: all of them, or those of the offices with these platform ids.

@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Service;
@@ -45,7 +46,7 @@ public class FindHolidayOrders {
 
     /// Returns the stores that would close, by name.
     public List<Closure> closures(Set<LocalDate> dates) {
-        return stores.list(null, null, false, null, null, Integer.MAX_VALUE).stream()
+        return allStores().stream()
                 .filter(store -> !store.isRetired() && !store.profile().unattended())
                 .map(store -> new Closure(store, store.profile().hours().closedBy(dates)))
                 .filter(closure -> !closure.dates().isEmpty())
@@ -65,13 +66,13 @@ public class FindHolidayOrders {
         Instant now = clock.instant();
         DeliveryHours couriers = deliveryHours.get();
         List<Affected> affected = new ArrayList<>();
-        for (UUID storeId : comingOrders.listStores()) {
-            Store store = stores.find(storeId).orElseThrow();
+        Map<UUID, List<ComingOrder>> held = comingOrders.byStore();
+        for (Store store : allStores()) {
             OpeningHours before = store.profile().hours();
             OpeningHours after = store.profile()
                     .withHolidays(before.holidays().plus(dates).dates())
                     .hours();
-            for (ComingOrder order : comingOrders.list(storeId, null, Integer.MAX_VALUE)) {
+            for (ComingOrder order : held.getOrDefault(store.id(), List.of())) {
                 boolean storeCloses = order.fits(before, store, now) && !order.fits(after, store, now);
                 boolean needsCourier = order.fulfilment() != Fulfilment.PICKUP
                         && store.profile().ownDelivery() == OwnDelivery.NEVER;
@@ -83,5 +84,9 @@ public class FindHolidayOrders {
         }
         affected.sort(Comparator.comparing(each -> each.order().window().start()));
         return affected;
+    }
+
+    private List<Store> allStores() {
+        return stores.list(null, null, false, null, null, Integer.MAX_VALUE);
     }
 }

@@ -16,8 +16,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -81,11 +83,17 @@ public class ComingOrders implements HeldOrders {
                 .count();
     }
 
-    /// Returns the stores that hold an order for later.
-    public List<UUID> listStores() {
-        return jdbc.sql("""
-                        SELECT DISTINCT reservation.store_id FROM reservation JOIN routing USING (order_id)
-                         WHERE routing.window_start IS NOT NULL""").query(Row.to(row -> row.uuid("store_id"))).list();
+    /// Returns the orders of all stores, by the store's id.
+    public Map<UUID, List<ComingOrder>> byStore() {
+        return jdbc
+                .sql("SELECT * FROM (" + COMING + """
+                        ) AS coming,
+                        LATERAL (SELECT DISTINCT store_id FROM reservation WHERE order_id = coming.order_id) AS held""")
+                .query(Row.to(row -> Map.entry(row.uuid("store_id"), order(row))))
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     Optional<ComingOrder> find(UUID orderId) {

@@ -378,6 +378,14 @@ public class Routings {
                 .optional();
     }
 
+    /// Returns these offers in the order of their ids in the list.
+    public List<OfferedOrder> listOffered(List<UUID> offerIds) {
+        return jdbc.sql(OFFERED_ORDERS + "WHERE offer.id = ANY (:ids) ORDER BY array_position(:ids, offer.id)")
+                .param("ids", offerIds.toArray(UUID[]::new))
+                .query(Row.to(this::offered))
+                .list();
+    }
+
     /// Returns one page of the matching rows, newest first.
     public List<OfferedOrder> listOffered(
             UUID storeId, Offer.@Nullable State state, @Nullable UUID orderId, @Nullable Cursor after, int limit) {

@@ -22,6 +22,7 @@ import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,10 @@ class CheckoutOperatorController implements CheckoutRefundsApi, ProviderBillsApi
                 limit,
                 fetchLimit -> refunds.list(stateFilter, Page.after(cursor), fetchLimit),
                 refund -> new Cursor(refund.createdAt(), refund.id()));
-        return ResponseEntity.ok(new ProviderRefundPageJson(page.map(this::refund)).nextCursor(page.nextCursor()));
+        Map<UUID, StoredCheckout> refunded = checkouts.findAll(page.map(StoredRefund::checkoutId));
+        return ResponseEntity.ok(new ProviderRefundPageJson(
+                        page.map(refund -> refund(refund, Objects.requireNonNull(refunded.get(refund.checkoutId())))))
+                .nextCursor(page.nextCursor()));
     }
 
     @Override
@@ -127,7 +131,10 @@ class CheckoutOperatorController implements CheckoutRefundsApi, ProviderBillsApi
     }
 
     private ProviderRefundJson refund(StoredRefund refund) {
-        StoredCheckout checkout = checkouts.get(refund.checkoutId());
+        return refund(refund, checkouts.get(refund.checkoutId()));
+    }
+
+    private static ProviderRefundJson refund(StoredRefund refund, StoredCheckout checkout) {
         return new ProviderRefundJson(
                         refund.id(),
                         checkout.subjectId(),

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -61,6 +62,16 @@ final class Checkouts {
                 .params(checkout.id(), paymentId, amount.amount())
                 .update());
         wake.run();
+    }
+
+    Map<UUID, StoredCheckout> findAll(List<UUID> ids) {
+        return jdbc
+                .sql("select * from checkout where id = any(:ids)")
+                .param("ids", ids.toArray(UUID[]::new))
+                .query(Row.to(Checkouts::checkout))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(StoredCheckout::id, checkout -> checkout));
     }
 
     StoredCheckout get(UUID id) {

@@ -29,6 +29,8 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -76,18 +78,26 @@ class AllowancesController implements AllowancesApi {
         LocalDate today = today();
         LocalDate lastToOrderFor =
                 LocalDate.ofInstant(clock.instant().plus(settings.basket().furthestWindow()), settings.zone());
-        List<AllowanceJson> items = new ArrayList<>();
-        for (Member member : members.of(residents)) {
-            Programme programme = programmes.find(member.programmeId()).orElseThrow();
+        List<Member> memberships = members.of(residents);
+        Map<UUID, Programme> byId =
+                programmes.findAll(memberships.stream().map(Member::programmeId).toList());
+        List<Allowances.MemberDay> current = new ArrayList<>();
+        for (Member member : memberships) {
+            Programme programme = Objects.requireNonNull(byId.get(member.programmeId()));
             LocalDate day = programme.from().isAfter(today) ? programme.from() : today;
             if (programme.runsOn(day) && !day.isAfter(lastToOrderFor)) {
-                items.add(view(allowances.of(programme, member, day))
-                        .name(programme.name())
-                        .secondName(programme.secondName())
-                        .card(caller.is(Role.RESIDENT, member.residentId()) ? member.card() : null));
+                current.add(new Allowances.MemberDay(programme, member, day));
             }
         }
-        return ResponseEntity.ok(new AllowanceListJson(items));
+        return ResponseEntity.ok(new AllowanceListJson(allowances.of(current).stream()
+                .map(allowance -> view(allowance)
+                        .name(allowance.programme().name())
+                        .secondName(allowance.programme().secondName())
+                        .card(
+                                caller.is(Role.RESIDENT, allowance.member().residentId())
+                                        ? allowance.member().card()
+                                        : null))
+                .toList()));
     }
 
     @Override

@@ -47,7 +47,9 @@ class ReturnedBagsController implements ReturnedBagsApi {
                 limit,
                 pageSize -> bags.listWaiting(storeId, access.historyStart(storeId), Page.after(cursor), pageSize),
                 bag -> bag);
-        return ResponseEntity.ok(new OfferPageJson(page.map(bag -> OffersController.wire(offered(bag.id()))))
+        return ResponseEntity.ok(new OfferPageJson(routings.listOffered(page.map(Cursor::id)).stream()
+                        .map(OffersController::wire)
+                        .toList())
                 .nextCursor(page.nextCursor()));
     }
 
