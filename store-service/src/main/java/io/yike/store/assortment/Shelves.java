@@ -7,6 +7,7 @@ import io.yike.store.indexing.ItemSearch;
 import io.yike.store.ranking.ShelfItem;
 import io.yike.store.ranking.StoreMap.Nearby;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,14 +49,7 @@ public final class Shelves {
         NavigableMap<Position, Found> page = new TreeMap<>();
         String text = search.text();
         if (text == null || text.isBlank()) {
-            for (StoreShelf shelf : shelves) {
-                shelf.indexedStore().forEachItem(_ -> true, (sku, item) -> {
-                    Found found = select(shelf, sku, item, search);
-                    if (found != null) {
-                        addToPage(page, new Position(0, sku), found, search);
-                    }
-                });
-            }
+            browse(page, search);
         } else {
             Map<String, Hit<Found>> bySku = new HashMap<>();
             ItemSearch.find(
@@ -75,6 +69,24 @@ public final class Shelves {
                 page.values().stream().map(found -> withOthers(found, search)).toList(),
                 more ? page.lastKey() : null,
                 search.after() == null ? categories(search) : new TreeSet<>());
+    }
+
+    /// Only the first store that sells a SKU counts, so the same item of a chain's other branches is not unpacked.
+    private void browse(NavigableMap<Position, Found> page, Search search) {
+        BitSet foundArticles = new BitSet();
+        for (StoreShelf shelf : shelves) {
+            shelf.indexedStore().forEachBatch(batch -> {
+                for (int place = 0; place < batch.size(); place++) {
+                    Found found = foundArticles.get(batch.article(place))
+                            ? null
+                            : select(shelf, batch.sku(place), batch.item(place), search);
+                    if (found != null) {
+                        foundArticles.set(batch.article(place));
+                        addToPage(page, new Position(0, found.sku()), found, search);
+                    }
+                }
+            });
+        }
     }
 
     private static Hit<Found> firstWithBestScore(Hit<Found> first, Hit<Found> later) {

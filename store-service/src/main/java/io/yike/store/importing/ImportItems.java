@@ -8,6 +8,7 @@ import io.yike.store.importing.ImportLines.Numbering;
 import io.yike.store.importing.ItemImports.ItemImport;
 import io.yike.store.importing.ItemImports.LineError;
 import io.yike.store.importing.ItemImports.State;
+import io.yike.store.indexing.SearchWarmUp;
 import io.yike.store.indexing.StoreIndex;
 import io.yike.store.inventory.Barcodes;
 import io.yike.store.inventory.ItemDecision;
@@ -60,6 +61,7 @@ public class ImportItems {
     private final SetItems setItems;
     private final RestrictedCategories restricted;
     private final StoreIndex index;
+    private final SearchWarmUp searchWarmUp;
     private final StoreSettings settings;
     private final Ids ids;
     private final Clock clock;
@@ -72,6 +74,7 @@ public class ImportItems {
             SetItems setItems,
             RestrictedCategories restricted,
             StoreIndex index,
+            SearchWarmUp searchWarmUp,
             StoreSettings settings,
             Ids ids,
             Clock clock,
@@ -82,6 +85,7 @@ public class ImportItems {
         this.setItems = setItems;
         this.restricted = restricted;
         this.index = index;
+        this.searchWarmUp = searchWarmUp;
         this.settings = settings;
         this.ids = ids;
         this.clock = clock;
@@ -216,6 +220,9 @@ public class ImportItems {
                     changes,
                     hash);
             ended = true;
+            if (!started.isDryRun()) {
+                searchWarmUp.schedule();
+            }
             return finished.<ReadOutcome>map(ReadOutcome.Finished::new).orElseGet(ReadOutcome.Superseded::new);
         } finally {
             batchMemory.release();

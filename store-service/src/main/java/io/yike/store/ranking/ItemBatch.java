@@ -9,6 +9,9 @@ public interface ItemBatch {
 
     String sku(int place);
 
+    /// A small number that stands for the SKU in all stores of one [StoreMap].
+    int article(int place);
+
     Label label(int place);
 
     ShelfItem item(int place);

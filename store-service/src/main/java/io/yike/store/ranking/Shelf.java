@@ -252,6 +252,11 @@ final class Shelf extends AbstractMap<String, ShelfItem> {
         }
 
         @Override
+        public int article(int place) {
+            return block.numbers[place];
+        }
+
+        @Override
         public String sku(int place) {
             return articles.sku(block.numbers[place]);
         }
