@@ -70,6 +70,11 @@ spring:
 server:
   port: ${YIKE_PORT:8080}
   shutdown: graceful
+  compression:
+    enabled: true
+    # Not event streams, which must not wait in a buffer, and not HTML or problems, which repeat a caller's input.
+    mime-types: application/json,application/geo+json
+    min-response-size: 2KB
   http2:
     # The default. Stating it removes the gateway's gRPC header filters.
     enabled: false

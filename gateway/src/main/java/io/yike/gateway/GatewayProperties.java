@@ -54,7 +54,7 @@ public record GatewayProperties(
     /// Timeouts and size limits.
     ///
     /// @param time Timeout until a service's response begins.
-    /// @param waitingTime Timeout until the response to a long poll begins.
+    /// @param waitingTime Timeout until the response to a long poll or a long computation begins.
     /// @param uploadTime Timeout until the response to a bulk import or photo upload begins.
     /// @param body Maximum size of a request body on routes without a limit of their own.
     /// @param photo Maximum size of a photo upload.

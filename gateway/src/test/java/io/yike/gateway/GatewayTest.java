@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -643,6 +644,25 @@ class GatewayTest {
     }
 
     @Test
+    void waitsForLongComputationsBeyondTheTimeLimit() {
+        for (Upstream service : List.of(STORES, RECYCLING, CITY)) {
+            service.handleWith(exchange -> {
+                await(Duration.ofMillis(2300));
+                Upstream.respond(exchange, 200, "application/json", "{}");
+            });
+        }
+
+        assertThat(Stream.of(
+                                "/v1/stores/1/rounds/1/ready",
+                                "/v1/route-plans",
+                                "/v1/pickup-slots/cancel",
+                                "/v1/site-studies")
+                        .gather(Gatherers.mapConcurrent(4, path -> gateway.post(path, new byte[0]))))
+                .extracting(GatewayClient.Response::status)
+                .containsOnly(200);
+    }
+
+    @Test
     void passesAStreamEventByEventAndBeyondTheTimeLimit() throws IOException {
         CountDownLatch firstWasRead = new CountDownLatch(1);
         ORDERS.handleWith(exchange -> {
@@ -657,7 +677,9 @@ class GatewayTest {
 
         HttpResponse<InputStream> stream = gateway.with("Accept", "text/event-stream")
                 .raw(
-                        gateway.with("Accept", "text/event-stream").request("/v1/orders/1/events"),
+                        gateway.with("Accept", "text/event-stream")
+                                .with("Accept-Encoding", "gzip")
+                                .request("/v1/orders/1/events"),
                         HttpResponse.BodyHandlers.ofInputStream());
         try (BufferedReader events = new BufferedReader(new InputStreamReader(stream.body(), StandardCharsets.UTF_8))) {
             // If the gateway buffered the stream, this read would block, because the service waits for it before it

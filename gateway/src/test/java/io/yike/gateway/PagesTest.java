@@ -43,6 +43,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @Tag("extended")
 class PagesTest {
 
+    private static final String LARGE_JSON = "{\"items\": [" + "\"tea\", ".repeat(5000) + "\"milk\"]}";
     private static final LoginServer IDENTITY = new LoginServer();
     private static final Upstream SERVICE = new Upstream();
     private static final int REDIS_PORT = TemporaryRedis.start().port();
@@ -313,19 +314,65 @@ class PagesTest {
     }
 
     @Test
-    void compressesJsonOnlyForTheWebApps() throws IOException {
-        String json = "{\"items\": [" + "\"tea\", ".repeat(5000) + "\"milk\"]}";
-        SERVICE.respondWith(200, "application/json", json);
+    void compressesLargeJsonAndKeepsItsETag() throws IOException {
+        SERVICE.handleWith(exchange -> {
+            exchange.getResponseHeaders().add("ETag", "\"7\"");
+            Upstream.respond(exchange, 200, "application/json", LARGE_JSON);
+        });
         GatewayClient program = browser.with("Accept-Encoding", "gzip");
-        GatewayClient app = program.with("X-Yike-Page", "1");
 
-        HttpResponse<byte[]> compressed = app.raw(app.request("/v1/products"), HttpResponse.BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> compressed =
+                program.raw(program.request("/v1/products"), HttpResponse.BodyHandlers.ofByteArray());
 
         assertThat(compressed.headers().allValues("Vary")).contains("Accept-Encoding");
+        assertThat(compressed.headers().firstValue("ETag")).contains("\"7\"");
         assertThat(new GZIPInputStream(new ByteArrayInputStream(compressed.body())).readAllBytes())
                 .asString(StandardCharsets.UTF_8)
-                .isEqualTo(json);
-        assertThat(program.get("/v1/products").body()).isEqualTo(json);
+                .isEqualTo(LARGE_JSON);
+        assertThat(browser.get("/v1/products").body()).isEqualTo(LARGE_JSON);
+    }
+
+    @Test
+    void compressesNeitherSmallJsonNorDownloads() {
+        GatewayClient program = browser.with("Accept-Encoding", "gzip");
+
+        SERVICE.respondWith(200, "application/json", "{}");
+        assertThat(program.get("/v1/products").body()).isEqualTo("{}");
+        SERVICE.respondWith(200, "text/csv", LARGE_JSON);
+        assertThat(program.get("/v1/products").body()).isEqualTo(LARGE_JSON);
+    }
+
+    @Test
+    void compressesJsonOfUnknownLengthOnlyIfItIsLarge() throws IOException {
+        GatewayClient program = browser.with("Accept-Encoding", "gzip");
+        String larger = "[" + "\"tea\", ".repeat(500_000) + "1]";
+
+        respondInChunks("{}");
+        assertThat(program.get("/v1/products").body()).isEqualTo("{}");
+        respondInChunks(larger);
+        assertThat(browser.get("/v1/products").body()).isEqualTo(larger);
+        try (var body = program.raw(program.request("/v1/products"), HttpResponse.BodyHandlers.ofInputStream())
+                .body()) {
+            assertThat(new GZIPInputStream(body)).hasContent(larger);
+        }
+    }
+
+    private static void respondInChunks(String json) {
+        SERVICE.handleWith(exchange -> {
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(json.getBytes(StandardCharsets.UTF_8));
+        });
+    }
+
+    @Test
+    void compressesNothingThatAnotherSiteCanRequestWithTheCookie() {
+        GatewayClient clerk = logIn("/").with("Accept-Encoding", "gzip");
+        SERVICE.respondWith(200, "application/json", LARGE_JSON);
+
+        assertThat(clerk.get("/v1/orders").body()).isEqualTo(LARGE_JSON);
+        assertThat(clerk.with("X-Yike-Page", "1").get("/v1/orders").header("Content-Encoding"))
+                .isEqualTo("gzip");
     }
 
     @Test

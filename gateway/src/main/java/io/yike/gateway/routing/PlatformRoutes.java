@@ -3,6 +3,8 @@ package io.yike.gateway.routing;
 import static io.yike.gateway.routing.RouteSpec.route;
 import static org.springframework.http.HttpMethod.GET;
 import static org.springframework.http.HttpMethod.HEAD;
+import static org.springframework.http.HttpMethod.POST;
+import static org.springframework.http.HttpMethod.PUT;
 
 import io.yike.gateway.GatewayProperties.Limits;
 import java.util.List;
@@ -84,8 +86,10 @@ final class PlatformRoutes {
                     .only(GET, HEAD),
             route("order-events", ORDERS, "/v1/orders/*/events").eventStream(),
             route("member-import", ORDERS, "/v1/programmes/*/member-imports").upload(Limits::bulk),
-            // The export needs the longer timeout, because it calls every other service before its response begins.
-            route("resident-export", ORDERS, "/v1/residents/*/export").only(GET).slow(),
+            // These call every other service before their response begins.
+            route("resident-export", ORDERS, "/v1/residents/*/export", "/v1/residents/*/erasure-preview")
+                    .only(GET)
+                    .slow(),
             route(
                             "orders",
                             ORDERS,
@@ -133,6 +137,7 @@ final class PlatformRoutes {
                             "/v1/chains/*/store-imports")
                     .upload(Limits::bulk),
             route("chain-hours", STORES, "/v1/chains/*/hours-changes").slow(),
+            route("round-ready", STORES, "/v1/stores/*/rounds/*/ready").slow(),
             route("store-offer-stream", STORES, "/v1/stores/*/offers/**").eventStream(),
             route("store-offers", STORES, "/v1/stores/*/offers").only(GET).slow(),
             route(
@@ -181,6 +186,11 @@ final class PlatformRoutes {
             route("device-readings", RECYCLING, "/v1/devices/*/readings").upload(Limits::readings),
             // A sensor network's server sends no token. recycling-service checks the network's secret instead.
             route("sensor-uplinks", RECYCLING, "/v1/sensor-networks/*/uplinks").checkedByService(),
+            route("route-plans", RECYCLING, "/v1/route-plans").slow(),
+            // These move or cancel all pickups of some days.
+            route("pickup-closures", RECYCLING, "/v1/pickup-slots/cancel", "/v1/pickup-holidays")
+                    .only(POST, PUT)
+                    .slow(),
             route(
                     "recycling",
                     RECYCLING,
@@ -198,7 +208,6 @@ final class PlatformRoutes {
                     "/v1/collection-day/**",
                     "/v1/crews/**",
                     "/v1/plants/**",
-                    "/v1/route-plans",
                     "/v1/recycling-services",
                     "/v1/stops/**",
                     "/v1/pickup-items/**",
@@ -263,6 +272,9 @@ final class PlatformRoutes {
             route("space-import", CITY, "/v1/space-imports").upload(Limits::bulk),
             route("holiday-import", CITY, "/v1/holiday-import-trials").upload(Limits::photo),
             route("address-import", CITY, "/v1/address-imports").upload(Limits::bulk),
+            // These walk from every home, or read the whole map.
+            route("city-studies", CITY, "/v1/site-studies", "/v1/gap-summary", "/v1/map-outlets")
+                    .slow(),
             // Guests choose an address before they log in.
             route("address-search", CITY, "/v1/place-searches", "/v1/place-lookups"),
             // Outlets, circles, projects and wishes can be read without a token.
@@ -282,7 +294,6 @@ final class PlatformRoutes {
                     CITY,
                     "/v1/outlets/**",
                     "/v1/outlet-imports/**",
-                    "/v1/map-outlets",
                     "/v1/holidays",
                     "/v1/rulebook",
                     "/v1/spaces/**",
@@ -291,7 +302,6 @@ final class PlatformRoutes {
                     "/v1/coverage-history",
                     "/v1/gaps",
                     "/v1/population",
-                    "/v1/gap-summary",
                     "/v1/homes",
                     "/v1/site-studies/**",
                     "/v1/projects/**",

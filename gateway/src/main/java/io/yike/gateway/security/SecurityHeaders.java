@@ -47,6 +47,10 @@ final class SecurityHeaders {
             // Turn off nginx's buffering, which would hold events back until its buffer is full.
             headers.set("X-Accel-Buffering", "no");
         }
+        if (type != null && type.contains("json") && !headers.getVary().contains(HttpHeaders.ACCEPT_ENCODING)) {
+            // The server compresses JSON without saying so to caches.
+            headers.add(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
+        }
     }
 
     private static void addIfAbsent(HttpHeaders headers, String name, String value) {

@@ -10,11 +10,13 @@ import org.springframework.http.HttpCookie;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServerResponse;
 
 /// Replaces a web app's session cookie with a bearer token, so that all later filters and the services handle only
 /// tokens.
@@ -55,9 +57,14 @@ class SessionFilter implements WebFilter {
                 || request.getHeaders().containsHeader(HttpHeaders.AUTHORIZATION)) {
             return chain.filter(exchange);
         }
-        if (!SAFE_METHODS.contains(request.getMethod()) && !request.getHeaders().containsHeader(PAGE_HEADER)) {
-            return Mono.error(
-                    new ProblemException(new Problem(403, "forbidden", "Only Yike's web apps may do this", null)));
+        if (!request.getHeaders().containsHeader(PAGE_HEADER)) {
+            if (!SAFE_METHODS.contains(request.getMethod())) {
+                return Mono.error(
+                        new ProblemException(new Problem(403, "forbidden", "Only Yike's web apps may do this", null)));
+            }
+            // Another site may have caused this request, and could learn a secret from compressed sizes (BREACH).
+            ServerHttpResponseDecorator.<HttpServerResponse>getNativeResponse(exchange.getResponse())
+                    .compression(false);
         }
         SessionKey key = new SessionKey(cookie.getValue());
         return renewal.current(key)
