@@ -2,9 +2,12 @@ package io.yike.booking;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.ok;
+import static com.github.tomakehurst.wiremock.client.WireMock.put;
+import static com.github.tomakehurst.wiremock.client.WireMock.status;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlMatching;
 import static io.yike.booking.TestFacility.booking;
 import static io.yike.booking.TestFacility.resident;
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 
 import io.yike.kit.security.Caller;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DynamicNode;
@@ -174,12 +178,189 @@ class BookingAccessIT extends WithFakeProviders {
         loans(walk);
         visits(walk);
         access(walk);
+        longLists(walk);
         walk.on("findBookingsByCode")
                 .as(Role.OPERATOR, () -> by(Tokens.operator()).get("/v1/booking-lookups?code=7QK2"));
         walk.on("listUnderWay").as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/residents/" + ann + "/under-way"));
         walk.on("getResidentRecord")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/residents/" + ann + "/record"));
         return walk.on("getBooking").tests();
+    }
+
+    private void longLists(AccessWalk walk) {
+        withRows(
+                walk,
+                "listFacilityMembers",
+                "/members",
+                (facility, _) -> api.as(facility.keeper)
+                        .put(
+                                "/v1/facilities/" + facility.id + "/members/" + UUID.randomUUID(),
+                                Map.of("groups", List.of("elderly"))));
+        withRows(walk, "listResources", "/resources", (facility, i) -> facility.items("Drill " + i, 1));
+        withRows(
+                walk,
+                "listCells",
+                "/cells",
+                (facility, i) -> api.as(facility.keeper)
+                        .post("/v1/facilities/" + facility.id + "/cells", Map.of("label", "A-" + i, "size", "small")));
+        withRows(walk, "listMedicines", "/medicines", (facility, _) -> stockedMedicine(facility));
+        withRows(
+                walk,
+                "listBorrowers",
+                "/borrowers",
+                (facility, i) -> new ToolShed(api, facility).borrower(Map.of("name", "Lin " + i)));
+        withRows(walk, "listUnsentCodes", "/unsent-codes", this::bookBehindARefusingLock);
+        walk.on("searchResources")
+                .withRows(() -> by(operator).get("/v1/resources?kind=room"))
+                .on("listLots")
+                .withRows(() -> {
+                    TestFacility facility = TestFacility.open(api);
+                    String medicine = facility.createMedicine();
+                    severalTimes(i -> facility.addLot(medicine, "L-" + i, 30, 10));
+                    return by(operator).get(medicine + "/lots");
+                })
+                .on("listDispensings")
+                .withRows(() -> {
+                    TestFacility facility = TestFacility.open(api);
+                    String path = stockedMedicine(facility) + "/dispensings";
+                    severalTimes(_ ->
+                            api.as(facility.keeper).post(path, Map.of("residentId", UUID.randomUUID(), "quantity", 1)));
+                    return by(operator).get(path);
+                })
+                .on("listOwnDispensings")
+                .withRows(() -> {
+                    TestFacility facility = TestFacility.open(api);
+                    severalTimes(
+                            _ -> api.as(facility.keeper).post(stockedMedicine(facility) + "/dispensings", pieces()));
+                    return by(resident(ann)).get("/v1/facilities/" + facility.id + "/dispensings");
+                })
+                .on("listMarkets")
+                .withRows(() -> {
+                    Map<String, Object> stalls = TestFacility.resource("items", "Stall");
+                    stalls.put("features", List.of("stall"));
+                    severalTimes(_ -> {
+                        TestFacility market = TestFacility.open(
+                                api,
+                                it -> it.putAll(Map.of(
+                                        "hours", TestFacility.nineToFive(), "location", Map.of("lat", 12, "lng", 12))));
+                        market.unit(market.create(stalls), "1");
+                    });
+                    return by(operator).get("/v1/markets?lat=12&lng=12");
+                })
+                .on("listHolidayBookings")
+                .withRows(() -> {
+                    severalTimes(_ -> booked());
+                    return by(operator)
+                            .get("/v1/holiday-bookings?dates="
+                                    + LocalDate.ofInstant(start(), ZoneId.of(TestFacility.ZONE)));
+                })
+                .on("listDamages")
+                .withRows(() -> {
+                    String path = "/v1/bookings/" + booked().bookingId() + "/damages";
+                    severalTimes(i -> api.as(resident(ann)).post(path, Map.of("description", "Chair " + i)));
+                    return by(operator).get(path);
+                })
+                .on("listBookingAdjustments")
+                .withRows(() -> {
+                    Booked booked = booked();
+                    String path = "/v1/bookings/" + booked.bookingId() + "/adjustments";
+                    severalTimes(_ -> api.as(operator)
+                            .post(
+                                    path,
+                                    Map.of(
+                                            "from",
+                                            "city",
+                                            "to",
+                                            "facility:" + booked.facility().id,
+                                            "amount",
+                                            TestFacility.yuan(100),
+                                            "reason",
+                                            "Cleaning")));
+                    return by(operator).get(path);
+                })
+                .on("listBookingCorrections")
+                .withRows(() -> {
+                    TestFacility facility = TestFacility.open(api);
+                    String path = paidInCash(facility);
+                    severalTimes(_ -> {
+                        api.as(operator).post(path + "/hand-out", Map.of());
+                        api.as(operator).post(path + "/corrections", Map.of("action", "undo_hand_out"));
+                    });
+                    return by(operator).get(path + "/corrections");
+                })
+                .on("listBorrowerLinks")
+                .withRows(() -> {
+                    UUID owner = UUID.randomUUID();
+                    String phone = ToolShed.newPhone();
+                    reachable(owner, phone);
+                    severalTimes(_ -> shed().borrower(Map.of("name", "Lin", "phone", phone)));
+                    return by(resident(owner)).get("/v1/borrower-links");
+                })
+                .on("listLoanDays")
+                .withRows(() ->
+                        by(operator).get("/v1/resources/" + shed().facility.items("Drill", 1) + "/loan-days"))
+                .on("listLoanDaysForMove")
+                .withRows(() -> {
+                    String loans = "/v1/resources/" + shed().facility.items("Drill", 1) + "/loans";
+                    String day = LocalDate.ofInstant(start(), ZoneOffset.UTC).toString();
+                    String loan = "/v1/bookings/"
+                            + api.as(resident(ann))
+                                    .post(loans, Map.of("day", day))
+                                    .text("/bookingId");
+                    api.as(resident(ann)).post(loan + "/confirm");
+                    return by(resident(ann)).get(loan + "/loan-days");
+                })
+                .on("listFacilityCashRefunds")
+                .withRows(() -> by(operator).get(accountWithRefunds() + "/cash-refunds"))
+                .on("getFacilityAccountStatement")
+                .withRows(() -> by(operator)
+                        .get("%s/statement?from=%s&to=%2$s"
+                                .formatted(
+                                        accountWithRefunds(),
+                                        LocalDate.ofInstant(clock.instant(), ZoneId.of(TestFacility.ZONE)))))
+                .on("listFacilityTransfers")
+                .withRows(() -> {
+                    api.as(operator).post("/v1/facility-transfers", duePayout());
+                    return by(operator).get("/v1/facility-transfers");
+                })
+                .on("findBookingsByCode")
+                .hasFewRows("two bookings have the same code only by chance")
+                .on("listBookingCheckouts")
+                .hasFewRows("a resident opens a second checkout only to change the payment method");
+    }
+
+    /// Reads a list of a new facility.
+    private void withRows(AccessWalk walk, String operationId, String list, ObjIntConsumer<TestFacility> addRow) {
+        walk.on(operationId).withRows(() -> {
+            TestFacility facility = TestFacility.open(api);
+            severalTimes(i -> addRow.accept(facility, i));
+            return by(facility.keeper).get("/v1/facilities/" + facility.id + list);
+        });
+    }
+
+    private void bookBehindARefusingLock(TestFacility facility, int number) {
+        String lock = "refusing-lock-" + UUID.randomUUID();
+        LOCKS.stubFor(put(urlMatching("/locks/" + lock + "/.*")).willReturn(status(422)));
+        Map<String, Object> room = TestFacility.resource("room", "Hall " + number);
+        room.put("lockId", lock);
+        Instant soon = clock.instant().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(2));
+        facility.book(UUID.randomUUID(), soon, soon.plus(Duration.ofHours(1)), facility.create(room));
+        awaitRow("/v1/facilities/" + facility.id + "/unsent-codes", number);
+    }
+
+    private String accountWithRefunds() {
+        TestFacility facility = TestFacility.open(api);
+        String account = "/v1/facility-accounts/facility:" + facility.id;
+        severalTimes(i -> {
+            cashRefund(facility);
+            awaitRow(account + "/cash-refunds", i);
+        });
+        return account;
+    }
+
+    private void awaitRow(String list, int number) {
+        Awaitility.await()
+                .until(() -> api.as(operator).get(list).json().path("items").has(number));
     }
 
     private void borrowers(AccessWalk walk) {

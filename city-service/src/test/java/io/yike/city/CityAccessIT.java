@@ -1,5 +1,6 @@
 package io.yike.city;
 
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 
 import io.yike.kit.security.Caller;
@@ -31,9 +32,32 @@ class CityAccessIT extends MappedCityTestBase {
         places(walk);
         plans(walk);
         residents(walk);
+        longLists(walk);
         return walk.on("getResidentRecord")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/residents/" + UUID.randomUUID() + "/record"))
                 .tests();
+    }
+
+    private void longLists(AccessWalk walk) {
+        walk.on("listOutletImportLines")
+                .withRows(() -> {
+                    String rows = REGISTER.formatted("c", "d") + "没有地方的店e,药店,青禾路 14 号,,\n";
+                    UUID id = CityFixture.id(
+                            city.operator().post("/v1/outlet-imports?datum=gcj02", rows, "text/csv"), "/importId");
+                    return by(OPERATOR).get("/v1/outlet-imports/" + id + "/lines");
+                })
+                .on("listOutlets")
+                .withRows(() -> by(OPERATOR).get("/v1/outlets?category=repair&lat=31.23&lng=121.47"))
+                .on("listWalks")
+                .withRows(() -> by(OPERATOR)
+                        .get("/v1/walks?lat=31.23&lng=121.47&to=31.231,121.471;31.232,121.471;31.233,121.471"))
+                .on("listCircles")
+                .withRows(() -> {
+                    severalTimes(i -> city.circle("listed-" + i));
+                    return by(OPERATOR).get("/v1/circles");
+                })
+                .on("listHolidays")
+                .hasFewRows("the holidays are one setting of the city, which other tests share");
     }
 
     private void outlets(AccessWalk walk) {

@@ -1,5 +1,6 @@
 package io.yike.dispatch;
 
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Checks which roles may call each operation on couriers, offers, deliveries and incidents, by trying it as every
 /// other caller.
@@ -84,6 +87,7 @@ class DispatchAccessIT extends Journey {
         sharedPhotos(walk);
         incidents(walk);
         tariff(walk);
+        longLists(walk);
         walk.repeatAsChain(this::chainOf);
         return walk.on("getResidentRecord")
                 .as(Role.SERVICE, () -> by(SERVICE).get("/v1/residents/" + newTown().residentId + "/record"))
@@ -124,6 +128,52 @@ class DispatchAccessIT extends Journey {
         list(other.town().storeId, chainId, 1);
         assertThat(chain.get("/v1/deliveries").json().findValuesAsString("deliveryId"))
                 .containsExactly(one.deliveryId().toString());
+    }
+
+    private void longLists(AccessWalk walk) {
+        String tariff = "/v1/courier-tariff";
+        walk.on("listCourierOffers")
+                .withRows(() -> by(OPERATOR).get("/v1/courier-offers?state=accepted"))
+                .on("listIncidents")
+                .withRows(() -> by(OPERATOR).get("/v1/incidents"))
+                .on("listDeliveries")
+                .withRows(() -> by(OPERATOR).get("/v1/deliveries"))
+                .withRows(() -> {
+                    Town town = newTown();
+                    UUID courierId = town.onShift();
+                    severalTimes(_ -> {
+                        UUID deliveryId = town.acceptedWithOwnDelivery("optional");
+                        town.pickedUp(deliveryId, courierId);
+                        paid(new Carried(town, courierId, deliveryId, ""));
+                    });
+                    return by(chainOf(Tokens.caller(Role.STORE, "store:" + town.storeId)))
+                            .get("/v1/deliveries");
+                })
+                .on("listOpenDeliveries")
+                .withRows(() -> {
+                    Town town = newTown();
+                    UUID courierId = town.onShift();
+                    severalTimes(_ -> town.courier(courierId)
+                            .post(
+                                    "/v1/courier-offers/" + town.offer(town.accepted(), courierId) + "/decline",
+                                    Map.of("reason", "too_far")));
+                    return by(OPERATOR).get("/v1/couriers/" + courierId + "/open-deliveries");
+                })
+                .on("listCourierTariffChanges")
+                .withRows(() -> {
+                    // The last change restores the terms, which other tests share.
+                    severalTimes(i -> {
+                        ApiResponse current = api.as(OPERATOR).get(tariff);
+                        JsonNode terms = current.json().path("terms");
+                        ((ObjectNode) terms).put("base", terms.path("base").asLong() + (i < 2 ? 1 : -2));
+                        api.as(OPERATOR)
+                                .withHeader("If-Match", current.header("ETag"))
+                                .put(tariff, terms);
+                    });
+                    return by(OPERATOR).get(tariff + "/changes");
+                })
+                .on("getDelivery")
+                .hasFewRows("its items are the goods of one delivery");
     }
 
     private Caller chainOf(Caller store) {

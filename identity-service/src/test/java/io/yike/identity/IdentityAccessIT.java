@@ -1,5 +1,6 @@
 package io.yike.identity;
 
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +52,42 @@ class IdentityAccessIT {
         cityContacts(walk);
         branding(walk, identity);
         ownAccount(walk, identity);
+        longLists(walk, identity);
         return memberships(walk, identity).tests();
+    }
+
+    private void longLists(AccessWalk walk, IdentityFixtures identity) {
+        walk.on("listMandates")
+                .withRows(() -> by(Tokens.operator()).get("/v1/mandates"))
+                .on("listClients")
+                .withRows(() -> by(Tokens.operator()).get("/v1/clients"))
+                .on("listUsers")
+                .withRows(() -> by(Tokens.operator()).get("/v1/users"))
+                .on("listMemberships")
+                .withRows(() -> by(Tokens.operator()).get("/v1/memberships"))
+                .on("listInvitations")
+                .withRows(() -> {
+                    Organisation mine = identity.organisation("platform");
+                    severalTimes(_ -> invitationOf(identity, mine));
+                    return by(mine.owner()).get("/v1/invitations?party=" + mine.party());
+                })
+                .on("listRoleReach")
+                .withRows(() -> {
+                    PasswordLinkIT.operator(api);
+                    return by(Tokens.service()).get("/v1/role-reach?roles=operator");
+                })
+                .on("listOperators")
+                .withRows(() -> {
+                    PasswordLinkIT.operator(api);
+                    return by(Tokens.operator()).get("/v1/operators");
+                })
+                .on("listHelpContactChanges")
+                .withRows(() -> {
+                    severalTimes(i -> identity.operator().put("/v1/help-contact", Map.of("phone", "1234" + (3 + i))));
+                    return by(Tokens.operator()).get("/v1/help-contact/changes");
+                })
+                .on("listLanguageFiles")
+                .hasFewRows("a city has a few languages");
     }
 
     private void organisations(AccessWalk walk, IdentityFixtures identity) {

@@ -324,8 +324,10 @@ class CheckoutIT extends MoneyJourney {
                         .post(NOTICES, "reference=" + FakeWallet.SIGNATURE)
                         .ofType(FORM))
                 .on("listPostings")
+                .withRows(() -> by(operator).get(SERVICE + "/journal" + daysWithASale()))
                 .as(Role.OPERATOR, () -> by(operator).get(SERVICE + "/journal?from=2026-11-23&to=2026-11-23"))
                 .on("getJournalTotals")
+                .withRows(() -> by(operator).get(SERVICE + "/journal-totals" + daysWithASale()))
                 .as(Role.OPERATOR, () -> by(operator).get(SERVICE + "/journal-totals?from=2026-11-23&to=2026-11-23"))
                 .on("getFeeTaxRates")
                 .as(Role.OPERATOR, () -> by(operator).get(SERVICE + "/fee-tax-rates"))
@@ -349,8 +351,17 @@ class CheckoutIT extends MoneyJourney {
                 .on("acknowledgePaymentIssue")
                 .as(Role.OPERATOR, () -> by(operator).post(acknowledgement(disputed())))
                 .on("listProviderBills")
+                .hasFewRows("each bill is reconciled on its own, and there is one for each merchant account")
                 .as(Role.OPERATOR, () -> by(operator).get(SERVICE + "/bills/2026-11-23"))
                 .tests();
+    }
+
+    private String daysWithASale() {
+        UUID orderId = ready(pickup());
+        String code = asPlatform().get("/v1/orders/" + orderId + "/pickup-code").text("/code");
+        api.as(store).post("/v1/orders/" + orderId + "/collect", Map.of("code", code));
+        awaitField(orderId, "/payment/status", "captured");
+        return "?from=2026-01-01&to=2099-01-01";
     }
 
     private static Map<String, Object> unpaid() {

@@ -4,6 +4,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 
 import io.yike.kit.security.Caller;
@@ -15,6 +16,7 @@ import io.yike.kit.testing.FakeWallet;
 import io.yike.kit.testing.OwnersCall;
 import io.yike.kit.testing.Tokens;
 import java.time.Duration;
+import java.time.YearMonth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +83,7 @@ class OrderAccessIT extends CouponJourney {
         privacy(walk);
         tariffs(walk);
         payees(walk);
+        longLists(walk);
         readableByBuyersAndAgents(walk, "listOrderEvents", id -> "/v1/orders/" + id + "/events")
                 .as(Role.STORE, () -> by(store).get("/v1/orders/" + accepted(delivery()) + "/events"));
         readableByBuyersAndAgents(walk, "getOrderRouting", id -> "/v1/orders/" + id + "/routing")
@@ -106,6 +109,7 @@ class OrderAccessIT extends CouponJourney {
                         Role.OPERATOR,
                         () -> by(operator).post("/v1/services/order-service/interrupted-jobs/sum-up-ledger/retry"))
                 .on("listBuiltInTexts")
+                .hasFewRows("the texts come from files")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/texts"))
                 .on("listAttentionCounts")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/services/order-service/attention"))
@@ -126,6 +130,53 @@ class OrderAccessIT extends CouponJourney {
                         () -> by(operator)
                                 .post(letters + "/" + deadLetter() + "/discard", Map.of("reason", "Made by a test")))
                 .tests();
+    }
+
+    private void longLists(AccessWalk walk) {
+        Map<String, Object> oneFen = Map.of("from", "city", "to", SHOP, "amount", yuan(1), "reason", "Rain");
+        walk.on("listInvoiceRequests")
+                .withRows(() -> {
+                    requestedInvoice();
+                    return by(store).get("/v1/invoice-requests?storeId=" + STORE);
+                })
+                .on("listRefunds")
+                .withRows(() -> {
+                    UUID orderId = collected();
+                    severalTimes(_ -> refunded(orderId, 100, "goodwill", "store"));
+                    return by(platform).get("/v1/orders/" + orderId + "/refunds");
+                })
+                .on("listOrderAdjustments")
+                .withRows(() -> {
+                    String path = "/v1/orders/" + collected() + "/adjustments";
+                    severalTimes(_ -> created(asOperator().post(path, oneFen)));
+                    return by(operator).get(path);
+                })
+                .on("getStatement")
+                .withRows(() -> by(operator).get("/v1/settlements/" + SHOP + "/" + today()))
+                .on("listAccounts")
+                .withRows(() -> by(operator).get("/v1/accounts"))
+                .on("listTransfers")
+                .withRows(() -> by(operator).get("/v1/transfers"))
+                .on("listProgrammeMembers")
+                .withRows(() -> {
+                    UUID id = programme(meals());
+                    severalTimes(i -> asOperator().post(members(id), Map.of("name", "Li " + i)));
+                    return by(operator).get(members(id));
+                })
+                .on("listProgrammeUses")
+                .withRows(() -> {
+                    theCanteenIsOpen();
+                    UUID id = programme(meals());
+                    severalTimes(i -> served(
+                            enrol(
+                                    id,
+                                    UUID.randomUUID(),
+                                    with(with(wang(), "reference", "A-" + i), "household", "" + i)),
+                            "lunch"));
+                    return by(operator).get("/v1/programmes/" + id + "/uses?month=" + YearMonth.from(today()));
+                })
+                .on("listOrderCheckouts")
+                .hasFewRows("a buyer opens a second checkout only to change the payment method");
     }
 
     private ApiClient operations() {

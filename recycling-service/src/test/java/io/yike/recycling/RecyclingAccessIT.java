@@ -1,5 +1,6 @@
 package io.yike.recycling;
 
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +17,8 @@ import io.yike.kit.testing.Tokens;
 import io.yike.payments.Money;
 import io.yike.recycling.credit.CreditLedger;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,9 +81,130 @@ class RecyclingAccessIT {
         corrections(walk, city);
         custody(walk, city);
         accounts(walk, city);
+        longLists(walk, city);
         return walk.on("listPrices")
                 .asThePublic(() -> by(Tokens.withoutRoles()).get("/v1/material-prices"))
                 .tests();
+    }
+
+    private void longLists(AccessWalk walk, RecyclingFixture city) {
+        Map<String, Object> sofa = RecyclingFixture.item("sofa", "broken", 1);
+        walk.on("listPointDevices")
+                .withRows(() -> {
+                    UUID pointId = city.point();
+                    city.operator()
+                            .post(
+                                    "/v1/recycling-points/" + pointId + "/bins",
+                                    Map.of("materialCode", "glass", "volumeLitres", 2500));
+                    List.of("plastic", "paper", "glass").forEach(material -> city.device(pointId, material));
+                    return by(OPERATOR).get("/v1/recycling-points/" + pointId + "/devices");
+                })
+                .on("listRefusedTelemetry")
+                .withRows(() -> {
+                    SensorServer server = SensorServer.create(city, "custom");
+                    severalTimes(_ -> {
+                        server.send("{\"id\": \"a1\"}");
+                        city.pass(Duration.ofDays(1));
+                    });
+                    return by(OPERATOR).get("/v1/refused-telemetry");
+                })
+                .on("listCreditEntries")
+                .withRows(() -> {
+                    UUID resident = UUID.randomUUID();
+                    severalTimes(_ -> city.weighed(city.bin(), resident, 1000));
+                    return by(OPERATOR).get("/v1/residents/" + resident + "/credit/entries");
+                })
+                .on("listUnderWay")
+                .withRows(() -> {
+                    UUID resident = UUID.randomUUID();
+                    severalTimes(i -> city.booked(resident, city.slot(Duration.ofDays(3 + i), 1), "at_door", sofa));
+                    return by(Tokens.service()).get("/v1/residents/" + resident + "/under-way");
+                })
+                .on("listPickupSlots")
+                .withRows(() -> {
+                    severalTimes(_ -> city.slot(Duration.ofDays(3), 1));
+                    return by(OPERATOR).get("/v1/pickup-slots");
+                })
+                .on("listHolidayPickups")
+                .withRows(() -> {
+                    UUID slot = city.slot(Duration.ofDays(3), 9);
+                    severalTimes(_ -> city.booked(UUID.randomUUID(), slot, "at_door", sofa));
+                    return by(OPERATOR)
+                            .get("/v1/holiday-pickups?dates=" + today(city).plusDays(3));
+                })
+                .on("listPickupChanges")
+                .withRows(() -> {
+                    String path = "/v1/pickups/"
+                            + city.booked(UUID.randomUUID(), city.slot(Duration.ofDays(3), 1), "at_door", sofa);
+                    severalTimes(i -> city.operator()
+                            .post(path + "/amend", Map.of("slotId", city.slot(Duration.ofDays(4 + i), 1))));
+                    return by(OPERATOR).get(path + "/changes");
+                })
+                .on("listPickupAdjustments")
+                .withRows(() -> {
+                    UUID resident = UUID.randomUUID();
+                    String path = "/v1/pickups/"
+                            + city.advanceToSlot(
+                                    city.booked(resident, city.slot(Duration.ofHours(3), 1), "at_door", sofa));
+                    city.operator().post(path + "/outcome", Map.of("outcome", "collected"));
+                    severalTimes(_ -> city.operator()
+                            .post(
+                                    path + "/adjustments",
+                                    Map.of(
+                                            "from",
+                                            "city",
+                                            "to",
+                                            "credit:" + resident,
+                                            "amount",
+                                            RecyclingFixture.money(1),
+                                            "reason",
+                                            "Sorry")));
+                    return by(OPERATOR).get(path + "/adjustments");
+                })
+                .on("listFinishedStops")
+                .withRows(() -> {
+                    UUID crewId = city.startedCrew();
+                    severalTimes(_ -> city.operator()
+                            .post(
+                                    "/v1/stops/"
+                                            + stopOf(city, crewId, "arrived").stopId() + "/finish",
+                                    RecyclingFixture.collected(1000)));
+                    return by(OPERATOR).get("/v1/crews/" + crewId + "/finished-stops");
+                })
+                .on("listPlantEntries")
+                .withRows(() -> {
+                    UUID plantId = plantWith(city, 1000);
+                    severalTimes(_ -> city.operator()
+                            .post("/v1/custody-entries", RecyclingFixture.handOver(plantId, "plastic", 100, 0)));
+                    return by(OPERATOR).get("/v1/plants/" + plantId + "/custody-entries");
+                })
+                .on("getRecyclingAccountStatement")
+                .withRows(() -> by(OPERATOR)
+                        .get("/v1/recycling-accounts/%s/statement?from=%s&to=%2$s"
+                                .formatted(crewWithTransfers(city), today(city))))
+                .on("listRecyclingTransfers")
+                .withRows(() -> by(OPERATOR).get("/v1/recycling-transfers?party=" + crewWithTransfers(city)))
+                .on("listDropOffsInProgress")
+                .hasFewRows("a resident has at most one")
+                .on("listPickupCheckouts")
+                .hasFewRows("a resident opens a second checkout only to change the payment method");
+    }
+
+    private static LocalDate today(RecyclingFixture city) {
+        return LocalDate.ofInstant(city.now(), ZoneId.of("Asia/Shanghai"));
+    }
+
+    private String crewWithTransfers(RecyclingFixture city) {
+        String party = "crew:" + city.newCrew(Map.of());
+        severalTimes(_ -> {
+            transaction.executeWithoutResult(
+                    _ -> creditLedger.payPickupAtDoor(UUID.randomUUID(), party, new Money(100, "CNY")));
+            city.operator()
+                    .post(
+                            "/v1/recycling-transfers",
+                            Map.of("party", party, "kind", "cash_hand_in", "amount", RecyclingFixture.money(100)));
+        });
+        return party;
     }
 
     private void accounts(AccessWalk walk, RecyclingFixture city) {

@@ -1,5 +1,6 @@
 package io.yike.store;
 
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 
 import io.yike.kit.security.Caller;
@@ -15,11 +16,14 @@ import io.yike.kit.testing.Tokens;
 import io.yike.store.indexing.StoreIndex;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -59,6 +63,7 @@ class StoreAccessIT {
         imports(walk, city);
         chains(walk, city);
         offers(walk);
+        longLists(walk, city);
         return walk.on("getRouting")
                 .as(
                         Role.OPERATOR,
@@ -141,6 +146,92 @@ class StoreAccessIT {
                 .on("listUnmetDemand")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/unmet-demand"))
                 .tests();
+    }
+
+    private void longLists(AccessWalk walk, StoreFixtures city) {
+        withRows(walk, "listItems", "/items", (area, id, i) -> area.stock(id, "sku" + i, 5));
+        withRows(
+                walk,
+                "getStoreCategories",
+                "/categories",
+                (area, id, i) -> area.operator()
+                        .put(
+                                "/v1/stores/" + id + "/items/sku" + i,
+                                Map.of("name", "Bun", "price", StoreFixtures.money(1), "category", "Shelf " + i)));
+        AddRow adjustment = (area, id, _) -> area.operator()
+                .post("/v1/stores/" + id + "/items/milk/adjustments", Map.of("delta", 1, "reason", "received"));
+        withRows(walk, "getStockHistory", "/items/milk/stock-history", adjustment);
+        withRows(walk, "listStockChanges", "/stock-changes", adjustment);
+        withRows(
+                walk,
+                "listImports",
+                "/imports",
+                (area, id, i) -> area.pos(id)
+                        .post(
+                                "/v1/stores/" + id + "/imports?priceUnit=minor",
+                                "sku,name,price\ntea,Tea,60" + i + "\n",
+                                "text/csv"));
+        withRows(walk, "listComingOrders", "/coming-orders", (area, id, _) -> heldAt(id, area));
+        withRows(walk, "listOffers", "/offers", (area, id, i) -> accepted(area, id, "sku" + i));
+        withRows(walk, "getGoodsSold", "/goods-sold", (area, id, i) -> {
+            area.complete(accepted(area, id, "sku" + i), id);
+            awaitRow(id, "/goods-sold", i);
+        });
+        withRows(walk, "listReturnedBags", "/returned-bags", (area, id, i) -> {
+            area.leaveUncollected(accepted(area, id, "sku" + i), id);
+            awaitRow(id, "/returned-bags", i);
+        });
+        walk.on("listImportErrors")
+                .withRows(() -> {
+                    String imports = "/v1/stores/" + store(city) + "/imports";
+                    String lines = "sku,name,price\ntea,Tea,600\na,,-1\nb,,-1\nc,,-1\n";
+                    String id = api.as(operator)
+                            .post(imports + "?priceUnit=minor", lines, "text/csv")
+                            .text("/id");
+                    return by(operator).get(imports + "/" + id + "/errors");
+                })
+                .on("listTimeSlots")
+                .withRows(() -> by(operator).get(assortment(city).replace("assortment", "time-slots")))
+                .on("listHolidayOrders")
+                .withRows(() -> {
+                    StoreFixtures area = city();
+                    Map<String, Object> hours =
+                            Map.of("weekly", StoreFixtures.everyDay("00:00", "24:00"), "followsHolidays", true);
+                    severalTimes(_ -> heldAt(area.store("Closing", 0, profile -> profile.put("hours", hours)), area));
+                    LocalDate day =
+                            LocalDate.ofInstant(clock.instant().plus(Duration.ofHours(5)), ZoneId.of("Asia/Shanghai"));
+                    return by(operator).get("/v1/holiday-orders?dates=" + day);
+                });
+    }
+
+    private interface AddRow {
+        void to(StoreFixtures area, UUID storeId, int number);
+    }
+
+    /// Reads a list of a new store.
+    private void withRows(AccessWalk walk, String operationId, String list, AddRow addRow) {
+        walk.on(operationId).withRows(() -> {
+            StoreFixtures area = city();
+            UUID id = store(area);
+            severalTimes(i -> addRow.to(area, id, i));
+            return by(StoreFixtures.pos(id.toString())).get("/v1/stores/" + id + list);
+        });
+    }
+
+    private UUID accepted(StoreFixtures area, UUID storeId, String sku) {
+        area.stock(storeId, sku, 5);
+        UUID orderId = area.place(sku, 1);
+        api.as(operator).post("/v1/offers/" + area.awaitOffer(orderId, storeId) + "/accept");
+        return orderId;
+    }
+
+    private void awaitRow(UUID storeId, String list, int number) {
+        Awaitility.await()
+                .until(() -> api.as(operator)
+                        .get("/v1/stores/" + storeId + list)
+                        .json()
+                        .path("items")
+                        .has(number));
     }
 
     private void stores(AccessWalk walk, StoreFixtures city) {

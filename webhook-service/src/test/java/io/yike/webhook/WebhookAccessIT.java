@@ -1,5 +1,6 @@
 package io.yike.webhook;
 
+import static io.yike.kit.testing.AccessWalk.severalTimes;
 import static io.yike.kit.testing.OwnersCall.by;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +10,7 @@ import io.yike.kit.testing.AccessWalk;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.OwnersCall;
 import io.yike.kit.testing.Tokens;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Checks the access rules of every operation by calling it as the allowed callers and as all others.
 class WebhookAccessIT extends WebhookTestBase {
@@ -43,10 +46,49 @@ class WebhookAccessIT extends WebhookTestBase {
         announcements(walk);
         alerts(walk, own, foreign);
         printers(walk, own(own, Role.STORE).owner());
+        longLists(walk, own(own, Role.CREW).owner());
         return deliveries(walk, own, foreign)
                 .on("getResidentRecord")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/residents/" + scenario.residentId() + "/record"))
                 .tests();
+    }
+
+    private void longLists(AccessWalk walk, Caller crew) {
+        walk.on("listOwnAnnouncements")
+                .withRows(() -> by(crew).get("/v1/me/announcements"))
+                .on("listPublicAnnouncements")
+                .withRows(() -> {
+                    api.as(operator).post("/v1/announcements", announcement("resident"));
+                    return by(operator).get("/v1/public-announcements");
+                })
+                .on("listUnreachableParties")
+                .withRows(() -> {
+                    List<Map<String, Object>> halls = new ArrayList<>();
+                    severalTimes(_ -> halls.add(Map.of("facilityId", UUID.randomUUID(), "name", "Hall")));
+                    MessageProviders.respond(
+                            "/v1/facilities", JsonMapper.shared().writeValueAsString(Map.of("items", halls)));
+                    return by(operator).get("/v1/unreachable-parties?kind=facility");
+                })
+                .on("listConnectionReviews")
+                .withRows(() -> {
+                    UUID storeId = UUID.randomUUID();
+                    MessageProviders.respond("/v1/stores/" + storeId, "{\"name\": \"Daybreak\"}");
+                    api.as(operator).put("/v1/stores/" + storeId + "/printer", new FakePrinter().settings());
+                    jdbc.sql("update printer set connected_at = null where store_id = ?")
+                            .param(storeId)
+                            .update();
+                    return by(operator).get("/v1/connection-reviews");
+                });
+    }
+
+    private Map<String, Object> announcement(String audience) {
+        return Map.of(
+                "audiences",
+                List.of(audience),
+                "texts",
+                List.of(Map.of("language", "en", "title", "Title", "text", "Text")),
+                "endsAt",
+                clock.instant().plusSeconds(3600).toString());
     }
 
     private void alerts(AccessWalk walk, Map<Role, Owned> own, Map<Role, Owned> foreign) {
@@ -126,10 +168,7 @@ class WebhookAccessIT extends WebhookTestBase {
 
     private void announcements(AccessWalk walk) {
         String all = "/v1/announcements";
-        Map<String, Object> body = Map.of(
-                "audiences", List.of("crew"),
-                "texts", List.of(Map.of("language", "en", "title", "Title", "text", "Text")),
-                "endsAt", clock.instant().plusSeconds(3600).toString());
+        Map<String, Object> body = announcement("crew");
         Supplier<String> some = () -> api.as(operator).post(all, body).text("/announcementId");
         walk.on("createAnnouncement")
                 .as(Role.OPERATOR, () -> by(operator).post(all, body))

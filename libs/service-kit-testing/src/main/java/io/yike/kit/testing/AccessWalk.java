@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
@@ -36,7 +38,8 @@ import org.junit.jupiter.api.DynamicTest;
 /// ```
 ///
 /// The tests fail for an operation without a rule, a permitted role without a call, a call that no rule permits, and
-/// an ID in a query or body that no call tries with another party's ID.
+/// an ID in a query or body that no call tries with another party's ID. The walk ends with a [ListCheck] of every
+/// list, which reuses these calls.
 public final class AccessWalk {
 
     private static final Set<Integer> UNAUTHENTICATED = Set.of(401);
@@ -46,6 +49,7 @@ public final class AccessWalk {
     private final AccessTable table;
     private final Map<String, Map<Actor, Supplier<OwnersCall>>> calls = new LinkedHashMap<>();
     private final Map<String, Set<String>> unownedIds = new LinkedHashMap<>();
+    private final Map<String, ListCheck> lists = new LinkedHashMap<>();
     private boolean hasTriedInvalidTokens;
 
     public AccessWalk(ApiClient api) {
@@ -72,6 +76,11 @@ public final class AccessWalk {
                 });
             }
         });
+    }
+
+    /// Adds enough rows for [On#withRows]. The action gets each row's number, from 0.
+    public static void severalTimes(IntConsumer addRow) {
+        IntStream.range(0, ListCheck.SEVERAL).forEach(addRow);
     }
 
     /// A builder for the calls of one operation.
@@ -116,6 +125,19 @@ public final class AccessWalk {
             return this;
         }
 
+        /// Adds a call for the [ListCheck] only, where no owner's call returns several rows.
+        public On withRows(Supplier<OwnersCall> call) {
+            listCheck(operationId).add(call);
+            return this;
+        }
+
+        /// Declares that this list cannot be tried with several rows, or need not be.
+        public On hasFewRows(String reason) {
+            assertThat(reason).as("why " + operationId + " has few rows").isNotBlank();
+            listCheck(operationId).allowFewRows();
+            return this;
+        }
+
         public On on(String next) {
             return AccessWalk.this.on(next);
         }
@@ -134,7 +156,26 @@ public final class AccessWalk {
                                 .map(Contract.Operation::id)
                                 .toList())));
         api.contract().operations().forEach(operation -> tests.add(container(operation)));
+        // Last, because the other calls have filled many lists by then.
+        tests.add(DynamicContainer.dynamicContainer(
+                "no list's statements grow with its rows",
+                api.contract().operations().stream()
+                        .filter(ListCheck::appliesTo)
+                        .map(operation -> listTest(operation.id()))));
+        tests.add(DynamicTest.dynamicTest(
+                "the lists' statements were recorded",
+                () -> assertThat(lists.values()).anyMatch(ListCheck::hasSeenStatements)));
         return tests;
+    }
+
+    private DynamicTest listTest(String operationId) {
+        ListCheck check = listCheck(operationId);
+        calls.getOrDefault(operationId, Map.of()).values().forEach(check::add);
+        return DynamicTest.dynamicTest(operationId, check::run);
+    }
+
+    private ListCheck listCheck(String operationId) {
+        return lists.computeIfAbsent(operationId, _ -> new ListCheck(api, operationId));
     }
 
     private DynamicContainer container(Contract.Operation operation) {

@@ -36,12 +36,14 @@ class ServiceTestBeans {
     }
 
     @Bean
-    static BeanPostProcessor reportDirectWrites(ObjectProvider<Activity> activity) {
+    static BeanPostProcessor watchStatements(ObjectProvider<Activity> activity) {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 return bean instanceof JdbcClient jdbc
-                        ? new DirectWrites(jdbc, () -> activity.getObject().recordChange())
+                        ? new DirectWrites(
+                                new RequestStatements(jdbc),
+                                () -> activity.getObject().recordChange())
                         : bean;
             }
         };

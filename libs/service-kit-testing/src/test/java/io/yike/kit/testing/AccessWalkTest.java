@@ -7,12 +7,14 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
+import io.yike.kit.trace.RequestIds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,6 +27,9 @@ import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.MDC;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.security.oauth2.core.DelegatingOAuth2TokenValidator;
 import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -44,6 +49,7 @@ class AccessWalkTest {
     private final Caller owner = Tokens.caller(Role.PLATFORM, "platform:" + MINE);
     private HttpServer server;
     private AccessBug bug = AccessBug.NONE;
+    private int rows = 1;
 
     private enum AccessBug {
         NONE,
@@ -56,7 +62,8 @@ class AccessWalkTest {
         REVEALS_EXISTENCE,
         REFUSES_THE_OWNER,
         LISTS_FOREIGN_RESOURCES,
-        LETS_A_FILTER_WIDEN
+        LETS_A_FILTER_WIDEN,
+        READS_EACH_ROW
     }
 
     @BeforeEach
@@ -132,6 +139,24 @@ class AccessWalkTest {
                 .hasMessageContaining("organisationId");
     }
 
+    @Test
+    void findsAStatementForEachRowOfAList() {
+        rows = 3;
+        assertThat(listFaults()).isEmpty();
+
+        bug = AccessBug.READS_EACH_ROW;
+        assertThat(listFaults()).contains("repeats for 3 rows", "select a client");
+    }
+
+    @Test
+    void requiresAListWithSeveralRows() {
+        assertThat(listFaults()).contains("the most rows of listClients");
+    }
+
+    private String listFaults() {
+        return faultsOf("no list's statements grow with its rows", "listClients");
+    }
+
     private String faultsWith(AccessBug planted, String operationId) {
         bug = planted;
         return faultsOf(operationId);
@@ -139,6 +164,10 @@ class AccessWalkTest {
 
     /// Runs the access test of one operation, and returns its failure message or an empty string.
     private String faultsOf(String operationId) {
+        return faultsOf(operationId, "PLATFORM");
+    }
+
+    private String faultsOf(String container, String name) {
         List<DynamicNode> tests = new AccessWalk(api())
                 .on("getOrganisation")
                 .as(Role.PLATFORM, () -> OwnersCall.by(owner).get("/v1/organisations/" + MINE))
@@ -151,7 +180,7 @@ class AccessWalkTest {
                                 .naming("organisationId", OTHERS, "client-of-others"))
                 .tests();
         try {
-            test(tests, operationId, "PLATFORM").getExecutable().execute();
+            test(tests, container, name).getExecutable().execute();
             return "";
         } catch (Throwable found) {
             return String.valueOf(found.getMessage());
@@ -197,6 +226,13 @@ class AccessWalkTest {
         if (path.endsWith("/clients")) {
             boolean widened = bug == AccessBug.LETS_A_FILTER_WIDEN && query.contains(OTHERS);
             boolean shown = isOwner || bug == AccessBug.LISTS_FOREIGN_RESOURCES;
+            try (var _ = MDC.putCloseable(
+                    RequestIds.MDC_KEY, exchange.getRequestHeaders().getFirst(RequestIds.HEADER))) {
+                var jdbc = new RequestStatements(JdbcClient.create(new SimpleDriverDataSource()));
+                for (int i = 0; i < (bug == AccessBug.READS_EACH_ROW ? rows : 1); i++) {
+                    var _ = jdbc.sql("select a client");
+                }
+            }
             json(exchange, 200, clients(widened ? "client-of-others" : shown ? "client-of-mine" : null));
             return;
         }
@@ -238,10 +274,11 @@ class AccessWalkTest {
                  "createdAt": "2026-11-23T08:00:00Z"}""".formatted(MINE);
     }
 
-    private static String clients(@Nullable String clientId) {
-        return clientId == null ? "{\"items\": []}" : """
-                {"items": [{"clientId": "%s", "name": "Orders", "public": false, "disabled": false, "roles": [],
-                 "parties": [], "redirectUris": [], "createdAt": "2026-11-23T08:00:00Z"}]}""".formatted(clientId);
+    private String clients(@Nullable String clientId) {
+        String client = """
+                {"clientId": "%s", "name": "Orders", "public": false, "disabled": false, "roles": [],
+                 "parties": [], "redirectUris": [], "createdAt": "2026-11-23T08:00:00Z"}""".formatted(clientId);
+        return "{\"items\": " + Collections.nCopies(clientId == null ? 0 : rows, client) + "}";
     }
 
     private static void problem(HttpExchange exchange, int status, String code) throws IOException {
