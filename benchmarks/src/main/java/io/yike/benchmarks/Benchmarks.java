@@ -12,6 +12,7 @@ import io.yike.benchmarks.orders.DistrictBench;
 import io.yike.benchmarks.orders.OrdersBench;
 import io.yike.benchmarks.orders.PeakBench;
 import io.yike.benchmarks.orders.RestartBench;
+import io.yike.benchmarks.orders.WideBench;
 import io.yike.benchmarks.quiet.QuietDayBench;
 import io.yike.benchmarks.roads.RoadsBench;
 import io.yike.benchmarks.routes.RoutesBench;
@@ -57,6 +58,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             BacklogBench.class,
             DistrictBench.class,
             PeakBench.class,
+            WideBench.class,
             RestartBench.class,
             CloneBench.class,
             PausesBench.class,

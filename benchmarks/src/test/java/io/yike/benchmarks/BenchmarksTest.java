@@ -35,6 +35,7 @@ class BenchmarksTest {
                         "backlog",
                         "district",
                         "peak",
+                        "wide",
                         "restart",
                         "clone",
                         "pauses",
@@ -63,6 +64,7 @@ class BenchmarksTest {
                 "backlog",
                 "district",
                 "peak",
+                "wide",
                 "restart",
                 "clone",
                 "pauses",
@@ -81,7 +83,7 @@ class BenchmarksTest {
         assertThat(errors.toString())
                 .startsWith(
                         "yike bench: unknown name 'rankin' (there are: ranking stores assortment mdrp couriers roads routes"
-                                + " collection sites gaps addresses availability ingestion orders backlog district peak restart clone"
+                                + " collection sites gaps addresses availability ingestion orders backlog district peak wide restart clone"
                                 + " pauses import quiet-day first-screen help)");
     }
 

@@ -23,6 +23,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
 ///
 /// @param supervisor the process of `yike serve`
 record ServedCity(DataFolder data, Settings settings, Process supervisor) implements AutoCloseable {
+
+    static final ZoneId ZONE = ZoneId.of("Europe/Lisbon");
 
     private static final Duration STOPS_WITHIN = Duration.ofMinutes(3);
     private static final String OUTPUT = "serve";
@@ -49,11 +52,15 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
     }
 
     /// The same with another checkout, such as that of an earlier release.
-    static ServedCity start(Path checkout, Optional<Path> streets) throws IOException, InterruptedException {
+    ///
+    /// @param settings further lines of `yike.yaml`
+    static ServedCity start(Path checkout, Optional<Path> streets, String... settings)
+            throws IOException, InterruptedException {
         var data = new DataFolder(Files.createTempDirectory("yike-bench"));
         ServedCity city;
         try {
             initialise(checkout, data, streets);
+            Files.write(data.of("yike.yaml"), List.of(settings), StandardOpenOption.APPEND);
             preloadStatementCounter(thisCheckout(), data);
             Files.createDirectories(data.logs());
             ProcessBuilder serve = yike(checkout, "serve", data, List.of())
@@ -72,7 +79,7 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
     private static void initialise(Path checkout, DataFolder data, Optional<Path> streets)
             throws IOException, InterruptedException {
         String port = Integer.toString(Ports.findFree());
-        var options = new ArrayList<>(List.of("--name", "District", "--country", "PT", "--zone", "Europe/Lisbon"));
+        var options = new ArrayList<>(List.of("--name", "District", "--country", "PT", "--zone", ZONE.getId()));
         options.addAll(List.of("--port", port, "--public-url", "http://127.0.0.1:" + port));
         streets.ifPresent(file ->
                 options.addAll(List.of("--streets", file.toAbsolutePath().toString())));
@@ -120,8 +127,7 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
 
     /// Kills the services' process, which the supervisor then restarts.
     void killServices() throws IOException {
-        ProcessHandle services = part(RunningPlatform.SERVICES).process().find().orElseThrow();
-        services.destroyForcibly();
+        process(RunningPlatform.SERVICES).destroyForcibly();
     }
 
     URI gateway() {
@@ -158,6 +164,20 @@ record ServedCity(DataFolder data, Settings settings, Process supervisor) implem
     Duration longestPause(Instant since) throws IOException {
         return Pauses.longest(
                 data.root(), part(RunningPlatform.SERVICES).process().pid(), since);
+    }
+
+    /// The CPU time that the services without their JIT compilers, and PostgreSQL, have used so far.
+    Duration cpuTime() throws IOException {
+        ProcessHandle services = process(RunningPlatform.SERVICES);
+        ProcessHandle postgres = process("postgresql");
+        return Stream.concat(Stream.of(services, postgres), postgres.descendants())
+                .map(CpuTimes::withEndedChildren)
+                .reduce(Duration.ZERO, Duration::plus)
+                .minus(CpuTimes.ofCompilers(services));
+    }
+
+    private ProcessHandle process(String name) throws IOException {
+        return part(name).process().find().orElseThrow(() -> new IOException(name + " has ended"));
     }
 
     private PartRecord part(String name) throws IOException {

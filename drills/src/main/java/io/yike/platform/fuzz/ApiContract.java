@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// One OpenAPI document: lists its operations, and validates requests and responses against it.
-final class ApiContract {
+public final class ApiContract {
 
     static final String JSON = "application/json";
 
@@ -68,7 +68,7 @@ final class ApiContract {
     }
 
     /// The operations that the gateway routes, from the contract of this name, e.g. `order-service`.
-    static List<Operation> operations(String service) {
+    public static List<Operation> operations(String service) {
         var contract = new ApiContract(read("openapi/" + service + ".yaml"), read("openapi/common.yaml"));
         var access = read("access.yaml").path(service);
         var operations = new ArrayList<Operation>();
@@ -100,7 +100,7 @@ final class ApiContract {
     /// One HTTP method on one path.
     ///
     /// @param roles the roles that the access table allows
-    record Operation(
+    public record Operation(
             ApiContract contract,
             String method,
             String path,
@@ -108,7 +108,7 @@ final class ApiContract {
             Set<String> roles,
             List<JsonNode> parameters) {
 
-        String id() {
+        public String id() {
             return node.path("operationId").asString();
         }
 

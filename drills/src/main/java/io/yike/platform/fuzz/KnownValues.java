@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Ids and similar values from earlier responses, by the name under which requests need them. Without them, every
 /// request would end in 404.
-final class KnownValues {
+public final class KnownValues {
 
     private static final int MAX_VALUES_PER_NAME = 40;
     private static final Set<String> OTHER_COLLECTED_FIELDS =
@@ -24,7 +24,7 @@ final class KnownValues {
     /// Collects the values in a response.
     ///
     /// @param path the requested path, which determines what a plain `id` identifies
-    void learn(String path, JsonNode answer) {
+    public void learn(String path, JsonNode answer) {
         if (answer.isArray()) {
             answer.forEach(item -> learn(path, item));
         } else if (answer.isObject()) {
@@ -54,7 +54,7 @@ final class KnownValues {
         }
     }
 
-    Optional<String> any(String name, Random random) {
+    public Optional<String> any(String name, Random random) {
         var valuesOfName = values.getOrDefault(name, List.of());
         return valuesOfName.isEmpty()
                 ? Optional.empty()

@@ -1,0 +1,103 @@
+package io.yike.benchmarks.orders;
+
+import io.yike.demo.city.api.ApiClient;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+
+/// Sends one request through the gateway, without a retry, and measures what it costs the city.
+final class CostMeter {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration QUIET_FOR = Duration.ofSeconds(1);
+    /// An idle city uses about half of this in [#QUIET_FOR].
+    private static final Duration QUIET_CPU = Duration.ofMillis(100);
+
+    private static final Duration QUIET_WITHIN = Duration.ofMinutes(1);
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final ServedCity city;
+    private final SqlCounter sql;
+
+    CostMeter(ServedCity city) throws IOException, SQLException {
+        this.city = city;
+        this.sql = city.sqlCounter();
+    }
+
+    /// What one request cost.
+    ///
+    /// @param wall until the end of the response
+    record Cost(int status, Duration cpu, Duration wall, long statements) {
+
+        Cost plus(Cost next) {
+            return new Cost(
+                    Math.max(status, next.status),
+                    cpu.plus(next.cpu),
+                    wall.plus(next.wall),
+                    statements + next.statements);
+        }
+    }
+
+    record Measured(Cost cost, String body) {}
+
+    Measured read(ApiClient caller, String path) throws IOException, InterruptedException, SQLException {
+        Measured measured = measure(request(caller, path).build(), false);
+        if (measured.cost().cpu().compareTo(QUIET_CPU) > 0) {
+            // A burst of background work would otherwise be charged to many reads.
+            awaitQuiet();
+        }
+        return measured;
+    }
+
+    /// The cost includes the background work that follows the response.
+    Measured write(ApiClient caller, String path, String csv) throws IOException, InterruptedException, SQLException {
+        HttpRequest.Builder request = request(caller, path)
+                .header("Idempotency-Key", UUID.randomUUID().toString())
+                .POST(BodyPublishers.ofString(csv));
+        if (!csv.isEmpty()) {
+            request.header("Content-Type", "text/csv");
+        }
+        awaitQuiet();
+        return measure(request.build(), true);
+    }
+
+    private HttpRequest.Builder request(ApiClient caller, String path) throws IOException, InterruptedException {
+        return HttpRequest.newBuilder(city.gateway().resolve(path))
+                .timeout(TIMEOUT)
+                .header("Authorization", "Bearer " + caller.bearer());
+    }
+
+    private Measured measure(HttpRequest request, boolean withBackgroundWork)
+            throws IOException, InterruptedException, SQLException {
+        sql.reset();
+        Duration before = city.cpuTime();
+        long begun = System.nanoTime();
+        HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+        Duration wall = Duration.ofNanos(System.nanoTime() - begun);
+        Duration after = withBackgroundWork ? awaitQuiet() : city.cpuTime();
+        // The time of a process that is just ending can be missing from a sample.
+        Duration cpu = after.compareTo(before) > 0 ? after.minus(before) : Duration.ZERO;
+        return new Measured(
+                new Cost(response.statusCode(), cpu, wall, sql.read().statements()), response.body());
+    }
+
+    /// Waits until the background work has ended, and returns the city's CPU time at that moment.
+    Duration awaitQuiet() throws IOException, InterruptedException {
+        Instant giveUp = Instant.now().plus(QUIET_WITHIN);
+        Duration before;
+        do {
+            before = city.cpuTime();
+            Thread.sleep(QUIET_FOR);
+        } while (city.cpuTime().minus(before).compareTo(QUIET_CPU) > 0
+                && Instant.now().isBefore(giveUp));
+        return before;
+    }
+}
