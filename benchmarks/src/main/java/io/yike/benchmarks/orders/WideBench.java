@@ -91,8 +91,12 @@ public final class WideBench implements Callable<Integer> {
                 ServedCity.start(ServedCity.thisCheckout(), Optional.ofNullable(streets), "server.memory: 1500m")) {
             var meter = new CostMeter(served);
             var city = new WideCity(served, meter, percent);
-            var costs = new LinkedHashMap<>(city.fill());
-            printTable("import or large write", costs, costs.size());
+            try {
+                city.fill();
+            } finally {
+                printTable("import or large write", city.costs(), city.costs().size());
+            }
+            var costs = new LinkedHashMap<>(city.costs());
             var reads = new WideReads(meter, city);
             for (String contract : CONTRACTS) {
                 List<Operation> operations = ApiContract.operations(contract);

@@ -32,7 +32,9 @@ final class WideCity {
     /// An import adds at most so many loans, so a longer file is sent again.
     private static final int LOANS_PER_IMPORT = 2_000;
 
-    private static final Duration TO_JOIN_A_ROUND = Duration.ofMillis(60);
+    /// A round cannot be closed early, so this allows for a busy machine.
+    private static final Duration TO_JOIN_A_ROUND = Duration.ofMillis(200);
+
     private static final Duration TO_CREATE_DELIVERIES = Duration.ofSeconds(10);
 
     private final Connection connection;
@@ -66,8 +68,12 @@ final class WideCity {
         return values;
     }
 
-    /// Returns the cost of each measured write, by the operation's id and the name of its list.
-    Map<String, Cost> fill() throws IOException, InterruptedException, SQLException {
+    /// The cost of each measured write, by the operation's id and the name of its list.
+    Map<String, Cost> costs() {
+        return costs;
+    }
+
+    void fill() throws IOException, InterruptedException, SQLException {
         fillCityOffice();
         fillLibrary();
         fillChain();
@@ -75,7 +81,6 @@ final class WideCity {
         fillOrders();
         fillProgramme();
         fillCollection();
-        return costs;
     }
 
     private void fillCityOffice() throws IOException, InterruptedException, SQLException {
