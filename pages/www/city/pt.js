@@ -216,7 +216,8 @@ export default {
   replayed: 'Reprocessado',
   jobInterrupted: job => `O servidor parou durante uma tarefa em segundo plano: ${job}`,
   routePlanning: 'planeamento de rotas',
-  jobRetry: (count, time) => `${many(count, 'vez', 'vezes')} · ${time ? `nova tentativa às ${time}` : 'a tentar de novo'}`,
+  jobRetry: (count, time) =>
+    `${many(count, 'vez', 'vezes')} · ${time ? `nova tentativa às ${time}` : 'a tentar de novo'}`,
   retryNow: 'Tentar agora',
   retryRequested: 'A tarefa começa dentro de momentos',
   discard: 'Descartar',

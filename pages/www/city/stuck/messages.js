@@ -44,7 +44,10 @@ const deadLetters = polled(async () => {
 }, pollSeconds(30));
 
 const interruptedJobs = polled(
-  async () => (await Promise.all(SERVICES.map(service => requestJson('GET', `/v1/services/${service}/interrupted-jobs`)))).flatMap(list => list.items),
+  async () =>
+    (
+      await Promise.all(SERVICES.map(service => requestJson('GET', `/v1/services/${service}/interrupted-jobs`)))
+    ).flatMap(list => list.items),
   pollSeconds(30),
 );
 

@@ -25,7 +25,8 @@ export default {
   blacked_out: 'Indisponível nesse horário. Escolha outro.',
   blackout_invalid: 'O fim tem de ser depois do início.',
   body_too_large: 'O conteúdo é demasiado grande.',
-  memory_limit: 'Isto precisa de mais memória do que o servidor permite. Divida o ficheiro ou peça mais memória ao operador.',
+  memory_limit:
+    'Isto precisa de mais memória do que o servidor permite. Divida o ficheiro ou peça mais memória ao operador.',
   booking_begun: 'A reserva já começou e não pode ser alterada.',
   booking_ended: 'A reserva já terminou.',
   booking_not_begun: 'A reserva ainda não começou.',

@@ -134,7 +134,8 @@ class PlanRegion {
         Today today = day.today();
         List<Coordinate> places = Stream.concat(
                         region.placeByJobId().values().stream(),
-                        of(region, day.crewStatuses(today, region.otherCrewIds())).stream().flatMap(CrewStatus::places))
+                        of(region, day.crewStatuses(today, region.otherCrewIds())).stream()
+                                .flatMap(CrewStatus::places))
                 .distinct()
                 .toList();
         MemoryBudget.hold((long) BYTES_PER_PAIR * places.size() * places.size()

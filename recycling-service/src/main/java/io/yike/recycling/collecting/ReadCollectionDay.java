@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +119,9 @@ class ReadCollectionDay {
     ///
     /// @param omittedCrewIds crews that are not read
     List<CrewStatus> crewStatuses(Today today, Set<UUID> omittedCrewIds) {
-        List<Crew> all = crews.listCrews().stream().filter(crew -> !omittedCrewIds.contains(crew.id())).toList();
+        List<Crew> all = crews.listCrews().stream()
+                .filter(crew -> !omittedCrewIds.contains(crew.id()))
+                .toList();
         Map<UUID, LocalDate> days = Crew.days(all, today.now(), settings.zone());
         Map<UUID, Coordinate> plants = crews.listPlants().stream().collect(Collectors.toMap(Plant::id, Plant::place));
         Map<UUID, Crews.ShiftState> shifts = crews.shifts(days);
