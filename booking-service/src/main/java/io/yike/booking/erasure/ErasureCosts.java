@@ -3,16 +3,14 @@ package io.yike.booking.erasure;
 import io.yike.booking.BookingSettings;
 import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.CancelBooking;
-import io.yike.booking.reserving.CancelBooking.TermsResult;
-import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.CancelTerms;
 import io.yike.kit.jdbc.Row;
 import io.yike.payments.Money;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -44,29 +42,22 @@ class ErasureCosts {
 
     /// Returns the cancellations, earliest first.
     List<Cancellation> cancellations(UUID residentId) {
-        return personalData.upcomingBookings(residentId).stream()
-                .flatMap(id -> bookings.find(id).stream())
-                .flatMap(booking -> cancelBooking.terms(booking, false) instanceof TermsResult.Cancellable cancellable
-                        ? Stream.of(named(booking, cancellable.terms()))
-                        : Stream.<Cancellation>of())
-                .sorted(Comparator.comparing(Cancellation::start))
-                .toList();
-    }
-
-    private Cancellation named(Booking booking, CancelTerms terms) {
+        List<UUID> ids = personalData.upcomingBookings(residentId);
+        Map<UUID, CancelTerms> terms = cancelBooking.termsOfEach(bookings.findAll(ids));
         return jdbc.sql("""
-                        select string_agg(name, ' + ' order by line) as name,
+                        select booking.id, lower(during) as start, string_agg(name, ' + ' order by line) as name,
                             string_agg(coalesce(second_name, name), ' + ' order by line) as second_name
-                        from booking_line join resource on resource.id = resource_id where booking_id = :id
+                        from booking join booking_line on booking_id = booking.id join resource on resource.id = resource_id
+                        where booking.id = any(:ids) group by booking.id order by start, booking.id
                         """)
-                .param("id", booking.id())
+                .param("ids", ids.toArray(UUID[]::new))
                 .query(Row.to(row -> new Cancellation(
-                        booking.id(),
+                        row.uuid("id"),
                         row.text("name"),
                         row.text("second_name"),
-                        booking.span().start(),
-                        terms)))
-                .single();
+                        row.instant("start"),
+                        Objects.requireNonNull(terms.get(row.uuid("id"))))))
+                .list();
     }
 
     /// Returns the cash that facilities owe the resident. After the erasure, they cannot tell whose it is.

@@ -13,12 +13,17 @@ import io.yike.booking.reserving.domain.CorrectionKind;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.booking.reserving.domain.PriceLimit;
 import io.yike.booking.visits.Visits;
+import io.yike.booking.visits.domain.Visit;
 import io.yike.payments.Money;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -67,8 +72,9 @@ public class CancelBooking {
     public Optional<Decision> cancel(UUID bookingId, PriceLimit keptAtMost) {
         Instant now = clock.instant();
         return changeBooking.change(bookingId, Cause.of(false), booking -> {
-            Decision decision = cancelOrLeave(booking, now, false, null);
-            Money kept = terms(Stream.of(decision), now, false).kept();
+            Waivers waivers = waivers(List.of(booking), false);
+            Decision decision = cancelOrLeave(booking, now, waivers, null);
+            Money kept = terms(Stream.of(decision), now, waivers).kept();
             return keptAtMost.allows(kept) ? decision : new Decision.Denied(new TermsChanged(kept));
         });
     }
@@ -77,7 +83,9 @@ public class CancelBooking {
     @Transactional
     public void cancelAtAnyFee(UUID bookingId, boolean byKeeper) {
         changeBooking.change(
-                bookingId, Cause.of(byKeeper), booking -> cancelOrLeave(booking, clock.instant(), byKeeper, null));
+                bookingId,
+                Cause.of(byKeeper),
+                booking -> cancelOrLeave(booking, clock.instant(), waivers(List.of(booking), byKeeper), null));
     }
 
     /// Cancels the booking for free. If its room is in use, the resident pays only for the time until now.
@@ -90,7 +98,9 @@ public class CancelBooking {
                     refundBooking.giveBackTime(booking, clock.instant(), actor);
                 });
         return changeBooking.change(
-                bookingId, Cause.KEEPER, booking -> cancelOrLeave(booking, clock.instant(), true, why));
+                bookingId,
+                Cause.KEEPER,
+                booking -> cancelOrLeave(booking, clock.instant(), waivers(List.of(booking), true), why));
     }
 
     /// Cancels all bookings of a series that have not started. It first locks them all in id order, to avoid
@@ -104,18 +114,20 @@ public class CancelBooking {
             UUID seriesId, boolean byKeeper, PriceLimit keptAtMost, @Nullable CancellationReason why) {
         Instant now = clock.instant();
         List<Booking> locked = bookings.lockSeries(seriesId);
-        CancelTerms terms = seriesTerms(locked, byKeeper, now);
+        Waivers waivers = waivers(locked, byKeeper);
+        CancelTerms terms = totalTerms(locked, waivers, now);
         if (!keptAtMost.allows(terms.kept())) {
             return Optional.of(new TermsChanged(terms.kept()));
         }
         locked.forEach(booking -> changeBooking.saveDecision(
-                booking, Cause.of(byKeeper), cancelled(booking, now, byKeeper, byKeeper ? why : null)));
+                booking, Cause.of(byKeeper), cancelled(booking, now, waivers, byKeeper ? why : null)));
         return Optional.empty();
     }
 
     /// Cancels a locked booking for free, because its time was closed.
     void cancelClosed(Booking booking) {
-        changeBooking.saveDecision(booking, Cause.CLOSURE, cancelled(booking, clock.instant(), true, null));
+        changeBooking.saveDecision(
+                booking, Cause.CLOSURE, cancelled(booking, clock.instant(), waivers(List.of(booking), true), null));
     }
 
     /// The terms for cancelling a booking now, or the reason why it cannot be cancelled.
@@ -130,17 +142,18 @@ public class CancelBooking {
     /// Returns what would be refunded and kept if the booking were cancelled now.
     public TermsResult terms(Booking booking, boolean byKeeper) {
         Instant now = clock.instant();
-        return switch (cancelOrLeave(asPaid(booking), now, byKeeper, null)) {
+        Waivers waivers = waivers(List.of(booking), byKeeper);
+        return switch (cancelOrLeave(asPaid(booking), now, waivers, null)) {
             case Decision.Changed _
             when byKeeper && booking.state() instanceof BookingState.InUse -> {
                 Booking unrefunded = refundBooking.afterRefunds(booking);
-                CancelTerms whole = terms(Stream.of(cancelOrLeave(unrefunded, now, true, null)), now, true);
+                CancelTerms whole = terms(Stream.of(cancelOrLeave(unrefunded, now, waivers, null)), now, waivers);
                 Money unused = new Money(
                         -unrefunded.cutShortAt(now).fee(), whole.kept().currency());
                 yield new TermsResult.Cancellable(
                         new CancelTerms(unused, whole.kept().minus(unused), whole.deposit(), null, false));
             }
-            case Decision.Changed changed -> new TermsResult.Cancellable(terms(Stream.of(changed), now, byKeeper));
+            case Decision.Changed changed -> new TermsResult.Cancellable(terms(Stream.of(changed), now, waivers));
             case Decision.Ignored _ -> new TermsResult.NotCancellable(StateRefusal.BOOKING_ENDED);
             case Decision.Denied(var why) -> new TermsResult.NotCancellable(why);
         };
@@ -148,11 +161,19 @@ public class CancelBooking {
 
     /// Returns what would be refunded and kept if the rest of the series were cancelled now.
     public CancelTerms seriesTerms(List<Booking> series, boolean byKeeper) {
-        return seriesTerms(series, byKeeper, clock.instant());
+        return totalTerms(series, waivers(series, byKeeper), clock.instant());
     }
 
-    private CancelTerms seriesTerms(List<Booking> series, boolean byKeeper, Instant now) {
-        return terms(series.stream().map(booking -> cancelled(asPaid(booking), now, byKeeper, null)), now, byKeeper);
+    /// Returns what would be refunded and kept if their resident cancelled these upcoming bookings now, by booking id.
+    public Map<UUID, CancelTerms> termsOfEach(List<Booking> upcoming) {
+        Waivers waivers = waivers(upcoming, false);
+        Instant now = clock.instant();
+        return upcoming.stream()
+                .collect(Collectors.toMap(Booking::id, booking -> totalTerms(List.of(booking), waivers, now)));
+    }
+
+    private CancelTerms totalTerms(List<Booking> all, Waivers waivers, Instant now) {
+        return terms(all.stream().map(booking -> cancelled(asPaid(booking), now, waivers, null)), now, waivers);
     }
 
     /// A held booking is not paid yet, so its terms promise no refund.
@@ -160,35 +181,43 @@ public class CancelBooking {
         return booking.state() instanceof BookingState.Held ? booking.withCharges(null) : booking;
     }
 
-    private Decision cancelOrLeave(Booking booking, Instant now, boolean byKeeper, @Nullable CancellationReason why) {
+    /// The bookings whose cancellation costs nothing, by id.
+    ///
+    /// @param unpaid those that lose their charges, so that no fee is kept or refunded
+    /// @param free those that are refunded in full, because the resident is not the cause
+    private record Waivers(Set<UUID> unpaid, Set<UUID> free) {}
+
+    private Waivers waivers(List<Booking> all, boolean byKeeper) {
+        List<UUID> ids = all.stream().map(Booking::id).toList();
+        Set<UUID> free = new HashSet<>(byKeeper ? ids : disruptions.disrupted(ids));
+        Map<UUID, Visit> visitsById =
+                visits.of(all.stream().filter(Booking::isVisit).map(Booking::id).toList());
+        for (Booking booking : all) {
+            Visit visit = visitsById.get(booking.id());
+            if (visit != null
+                    && visit.isWorkerLate(booking.findConfirmedTime().orElse(booking.span()), clock.instant())) {
+                free.add(booking.id());
+            }
+        }
+        return new Waivers(counterPayments.unpaid(all), free);
+    }
+
+    private Decision cancelOrLeave(Booking booking, Instant now, Waivers waivers, @Nullable CancellationReason why) {
         return booking.state() instanceof BookingState.InUse
                 ? booking.leave(claims.hasUnitsHandedOut(booking.id()))
-                : cancelled(booking, now, byKeeper, why);
+                : cancelled(booking, now, waivers, why);
     }
 
-    /// Returns the decision to cancel the booking. An unpaid booking loses its charges, so no fee is kept or
-    /// refunded.
-    private Decision cancelled(Booking booking, Instant now, boolean byKeeper, @Nullable CancellationReason why) {
-        return (counterPayments.isUnpaid(booking) ? booking.withCharges(null) : booking)
-                .cancel(now, isFree(booking, byKeeper), why);
+    private static Decision cancelled(Booking booking, Instant now, Waivers waivers, @Nullable CancellationReason why) {
+        return (waivers.unpaid().contains(booking.id()) ? booking.withCharges(null) : booking)
+                .cancel(now, waivers.free().contains(booking.id()), why);
     }
 
-    private boolean isFree(Booking booking, boolean byKeeper) {
-        return byKeeper || disruptions.isDisrupted(booking.id()) || isWorkerLate(booking);
-    }
-
-    private boolean isWorkerLate(Booking booking) {
-        return booking.isVisit()
-                && visits.find(booking.id())
-                        .filter(visit ->
-                                visit.isWorkerLate(booking.findConfirmedTime().orElse(booking.span()), clock.instant()))
-                        .isPresent();
-    }
-
-    private CancelTerms terms(Stream<Decision> decisions, Instant now, boolean byKeeper) {
+    private CancelTerms terms(Stream<Decision> decisions, Instant now, Waivers waivers) {
         return decisions
                 .flatMap(decision -> decision instanceof Decision.Changed(Booking ended, var _)
-                        ? Stream.of(CancelTerms.of(ended, now, isFree(ended, byKeeper), settings.currency()))
+                        ? Stream.of(
+                                CancelTerms.of(ended, now, waivers.free().contains(ended.id()), settings.currency()))
                         : Stream.<CancelTerms>of())
                 .reduce(CancelTerms.free(settings.currency()), CancelTerms::plus);
     }

@@ -16,7 +16,10 @@ import io.yike.payments.provider.OfferedProvider;
 import io.yike.payments.steps.Payments;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /// Payment on arrival, for a facility that is not paid online. Such a booking is confirmed before it is paid. Until
@@ -65,6 +68,18 @@ public class CounterPayments {
 
     boolean isUnpaid(Booking booking) {
         return booking.charges() != null && isUnpaid(booking, paymentsOf(booking));
+    }
+
+    /// Returns the ids of the unpaid bookings among these.
+    Set<UUID> unpaid(List<Booking> bookings) {
+        List<Booking> priced =
+                bookings.stream().filter(booking -> booking.charges() != null).toList();
+        Map<UUID, List<Payment>> paid =
+                payments.list(priced.stream().map(Booking::id).toList());
+        return priced.stream()
+                .filter(booking -> isUnpaid(booking, paid.getOrDefault(booking.id(), List.of())))
+                .map(Booking::id)
+                .collect(Collectors.toSet());
     }
 
     /// Whether a missing payment prevents the hand-out. A no-show can still be handed out. Its payments are

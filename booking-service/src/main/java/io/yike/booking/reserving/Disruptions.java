@@ -2,6 +2,7 @@ package io.yike.booking.reserving;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -55,16 +56,22 @@ public class Disruptions {
     /// Whether the resident may cancel, move or miss the booking for free: its unit is unavailable, the keeper chose
     /// its time, its facility has moved, or its resource or facility is retired.
     boolean isDisrupted(UUID bookingId) {
-        return isMovedByKeeper(bookingId)
-                || jdbc.sql("""
-                        select booking.delayed or booking.relocated or facility.retired or exists (
-                                        select from booking_line line join resource on resource.id = line.resource_id
-                                        where line.booking_id = booking.id and resource.retired) as disrupted
-                        from booking join facility on facility.id = booking.facility_id where booking.id = :id
+        return !disrupted(List.of(bookingId)).isEmpty();
+    }
+
+    /// Returns the ids, among these, for which [#isDisrupted] holds.
+    Set<UUID> disrupted(List<UUID> bookingIds) {
+        Set<UUID> disrupted = new HashSet<>(movedByKeeper(bookingIds));
+        disrupted.addAll(jdbc.sql("""
+                        select booking.id from booking join facility on facility.id = booking.facility_id
+                        where booking.id = any(:ids) and (booking.delayed or booking.relocated or facility.retired or exists (
+                            select from booking_line line join resource on resource.id = line.resource_id
+                            where line.booking_id = booking.id and resource.retired))
                         """)
-                        .param("id", bookingId)
-                        .query(Row.to(row -> row.flag("disrupted")))
-                        .single();
+                .param("ids", bookingIds.toArray(UUID[]::new))
+                .query(Row.to(row -> row.uuid("id")))
+                .list());
+        return disrupted;
     }
 
     /// Stores the time that a keeper chose without the resident's agreement; null once the resident has chosen.

@@ -7,16 +7,18 @@ import io.yike.tables.lists.Hint;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.PersonCells;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the people of a list, and finds them among a facility's borrowers: by member number, or else by name and
 /// phone.
@@ -28,7 +30,28 @@ final class ListedPeople {
 
     private final PhoneNumbers phones;
     private final Map<String, Borrower> byNumber = new HashMap<>();
-    private final Map<String, Map<UUID, Borrower>> byName = new HashMap<>();
+    private final Map<UUID, Borrower> byId = new HashMap<>();
+    private final Map<Namesakes, Set<UUID>> byName = new HashMap<>();
+
+    /// The borrowers with one name who can be the person of a row.
+    ///
+    /// @param phone their phone number, which is empty if they have none; null for any
+    /// @param lackNumber whether only those without a member number count
+    private record Namesakes(String name, @Nullable String phone, boolean lackNumber) {
+
+        static Namesakes of(Borrower.Details person, boolean withPhone, boolean lackNumber) {
+            return new Namesakes(
+                    Borrower.comparable(person.name()),
+                    withPhone ? Objects.toString(person.phone(), "") : null,
+                    lackNumber);
+        }
+
+        static Stream<Namesakes> including(Borrower.Details person) {
+            return Stream.of(false, person.number() == null)
+                    .distinct()
+                    .flatMap(lackNumber -> Stream.of(of(person, true, lackNumber), of(person, false, lackNumber)));
+        }
+    }
 
     ListedPeople(List<Borrower> known, PhoneNumbers phones) {
         this.phones = phones;
@@ -41,8 +64,15 @@ final class ListedPeople {
         if (number != null) {
             byNumber.put(number.toLowerCase(Locale.ROOT), borrower);
         }
-        byName.computeIfAbsent(Borrower.comparable(borrower.details().name()), _ -> new LinkedHashMap<>())
-                .put(borrower.residentId(), borrower);
+        Borrower former = byId.put(borrower.residentId(), borrower);
+        if (former != null) {
+            Namesakes.including(former.details()).forEach(key -> idsOf(key).remove(former.residentId()));
+        }
+        Namesakes.including(borrower.details()).forEach(key -> idsOf(key).add(borrower.residentId()));
+    }
+
+    private Set<UUID> idsOf(Namesakes key) {
+        return byName.computeIfAbsent(key, _ -> new LinkedHashSet<>());
     }
 
     /// Returns a row's person, whose name may be empty. A cell that is no phone number is left out.
@@ -93,13 +123,12 @@ final class ListedPeople {
             }
             return Optional.of(numbered);
         }
-        return only(
-                namesakes(person).filter(known -> Objects.equals(known.details().phone(), person.phone())));
+        return only(Namesakes.of(person, true, number != null));
     }
 
     /// Finds the one borrower with this name, for a row without a phone number.
     Optional<Borrower> findByName(Borrower.Details person) throws UnusableRow {
-        return person.phone() == null ? only(namesakes(person)) : Optional.empty();
+        return person.phone() == null ? only(Namesakes.of(person, false, person.number() != null)) : Optional.empty();
     }
 
     /// Whether the names are equal, also as "Silva, Ana" and "Ana Silva".
@@ -112,17 +141,12 @@ final class ListedPeople {
                 || words.apply(name).equals(words.apply(borrower.details().name()));
     }
 
-    private Stream<Borrower> namesakes(Borrower.Details person) {
-        return byName.getOrDefault(Borrower.comparable(person.name()), Map.of()).values().stream()
-                .filter(known -> person.number() == null || known.details().number() == null);
-    }
-
-    private static Optional<Borrower> only(Stream<Borrower> candidates) throws UnusableRow {
-        List<Borrower> found = candidates.limit(2).toList();
+    private Optional<Borrower> only(Namesakes key) throws UnusableRow {
+        Set<UUID> found = idsOf(key);
         if (found.size() > 1) {
             throw new UnusableRow("member_unclear");
         }
-        return found.stream().findFirst();
+        return found.stream().findFirst().map(byId::get);
     }
 
     static Map<String, String> preview(Borrower.Details person) {

@@ -27,7 +27,8 @@ public record DeskAllocation(List<UUID> units, List<Claim> expected, List<Claim>
 
     /// Places a handed-out claim, unless it takes a unit from a booking that has one.
     public Optional<Placement> place(Claim lent) {
-        if (!hasUpcomingClaims()) {
+        if (!hasUpcomingClaims()
+                && stored.stream().noneMatch(other -> other.unitId().equals(lent.unitId()))) {
             return Optional.of(new Placement(lent, List.of(), Set.of()));
         }
         return delayedBy(lent).isEmpty()
