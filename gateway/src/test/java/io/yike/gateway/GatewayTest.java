@@ -485,6 +485,7 @@ class GatewayTest {
         assertThat(announced.code()).isEqualTo("payload_too_large");
         assertThat(chunked.status()).isEqualTo(413);
         assertThat(chunked.code()).isEqualTo("payload_too_large");
+        assertThat(List.of(announced.body(), chunked.body())).allMatch(body -> body.contains("65,536 bytes"));
         assertThat(ORDERS.requests()).noneMatch(request -> request.bodyBytes() >= tooLarge.length);
     }
 

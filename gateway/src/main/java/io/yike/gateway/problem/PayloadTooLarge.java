@@ -1,5 +1,7 @@
 package io.yike.gateway.problem;
 
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.server.ServerWebExchange;
 
 /// Marks an exchange whose request body exceeded the limit. The aborted forwarding ends with a connection error, which
@@ -10,12 +12,18 @@ public final class PayloadTooLarge {
 
     private PayloadTooLarge() {}
 
-    public static ProblemException mark(ServerWebExchange exchange) {
-        exchange.getAttributes().put(ATTRIBUTE, true);
+    public static ProblemException mark(ServerWebExchange exchange, long limitBytes) {
+        exchange.getAttributes()
+                .put(ATTRIBUTE, String.format(Locale.ROOT, "The limit of this route is %,d bytes.", limitBytes));
         return new ProblemException(Problem.tooLarge());
     }
 
+    /// Returns a sentence that names the limit; null if the exchange is not marked.
+    static @Nullable String detail(ServerWebExchange exchange) {
+        return exchange.getAttribute(ATTRIBUTE);
+    }
+
     static boolean isMarked(ServerWebExchange exchange) {
-        return exchange.getAttribute(ATTRIBUTE) != null;
+        return detail(exchange) != null;
     }
 }

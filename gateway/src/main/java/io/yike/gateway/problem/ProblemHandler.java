@@ -55,7 +55,7 @@ class ProblemHandler implements ErrorWebExceptionHandler {
                     () -> log.warn(
                             "Request {} cannot be served: {}", RequestIdentity.of(exchange), failure.toString()));
         }
-        return writer.write(exchange, problem);
+        return writer.write(exchange, problem, PayloadTooLarge.detail(exchange));
     }
 
     private Problem problem(ServerWebExchange exchange, Throwable failure) {

@@ -43,7 +43,7 @@ final class BodyLimit implements GlobalFilter, Ordered {
         Route route = exchange.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR);
         long limit = (long) Objects.requireNonNull(route.getMetadata().get(BYTES), route::getId);
         if (exchange.getRequest().getHeaders().getContentLength() > limit) {
-            return Mono.error(PayloadTooLarge.mark(exchange));
+            return Mono.error(PayloadTooLarge.mark(exchange, limit));
         }
         AtomicLong bytesRead = new AtomicLong();
         ServerHttpRequestDecorator countingRequest = new ServerHttpRequestDecorator(exchange.getRequest()) {
@@ -52,7 +52,7 @@ final class BodyLimit implements GlobalFilter, Ordered {
                 return super.getBody().doOnNext(buffer -> {
                     if (bytesRead.addAndGet(buffer.readableByteCount()) > limit) {
                         DataBufferUtils.release(buffer);
-                        throw PayloadTooLarge.mark(exchange);
+                        throw PayloadTooLarge.mark(exchange, limit);
                     }
                 });
             }
