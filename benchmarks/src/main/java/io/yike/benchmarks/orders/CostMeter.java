@@ -35,16 +35,7 @@ final class CostMeter {
     /// What one request cost.
     ///
     /// @param wall until the end of the response
-    record Cost(int status, Duration cpu, Duration wall, long statements) {
-
-        Cost plus(Cost next) {
-            return new Cost(
-                    Math.max(status, next.status),
-                    cpu.plus(next.cpu),
-                    wall.plus(next.wall),
-                    statements + next.statements);
-        }
-    }
+    record Cost(int status, Duration cpu, Duration wall, long statements) {}
 
     record Measured(Cost cost, String body) {}
 

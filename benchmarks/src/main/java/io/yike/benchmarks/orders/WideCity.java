@@ -29,8 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class WideCity {
 
     private static final Map<String, Object> PRICE = Map.of("amount", 500, "currency", "EUR");
-    /// An import adds at most so many loans, so a longer file is sent again.
-    private static final int LOANS_PER_IMPORT = 2_000;
 
     /// A round cannot be closed early, so this allows for a busy machine.
     private static final Duration TO_JOIN_A_ROUND = Duration.ofMillis(200);
@@ -107,9 +105,7 @@ final class WideCity {
         String imports = "/v1/facilities/" + id + "/imports/";
         write("importFacilityList tools", keeper, imports + "tools", files.tools());
         write("importFacilityList borrowers", keeper, imports + "borrowers", files.borrowers());
-        for (int imported = 0; imported < files.scaled(WideFiles.LOANS); imported += LOANS_PER_IMPORT) {
-            write("importFacilityList loans", keeper, imports + "loans", files.loans());
-        }
+        write("importFacilityList loans", keeper, imports + "loans", files.loans());
     }
 
     private void fillChain() throws IOException, InterruptedException, SQLException {
@@ -262,7 +258,7 @@ final class WideCity {
         if (measured.cost().status() / 100 == 4) {
             throw new IOException(name + " was refused: " + measured.body());
         }
-        costs.merge(name, measured.cost(), Cost::plus);
+        costs.put(name, measured.cost());
         return JsonMapper.shared().readTree(measured.body());
     }
 

@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 final class WideFiles {
 
     static final List<String> MATERIALS = List.of("glass", "paper", "plastic");
-    static final int LOANS = 5_000;
 
     private static final List<String> TOOLS =
             List.of("Drill Saw Ladder Sander Hammer Clamp Wrench Pump Tent Mixer".split(" ", -1));
@@ -75,7 +74,7 @@ final class WideFiles {
     String loans() {
         return csv(
                 "Label,Member number,Name,Start,Due",
-                scaled(LOANS),
+                scaled(5_000),
                 i -> String.format(
                         Locale.ROOT,
                         "T%05d,M%05d,Maria Silva %2$d,%s,%s",

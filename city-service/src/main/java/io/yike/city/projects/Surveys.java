@@ -96,7 +96,6 @@ public class Surveys {
                 .optional();
     }
 
-    /// Returns the latest survey about a project.
     /// Returns the result of each project's latest survey, by the project's id.
     Map<UUID, Satisfaction> latestOfProjects(List<UUID> projectIds) {
         return jdbc
@@ -122,11 +121,12 @@ public class Surveys {
     }
 
     /// The area of a circle.
+    ///
+    /// @param metres how far the circle extends to each side of its centre
     public record Area(String circleId, Coordinate centre, double metres) {}
 
     /// Sums the answers to the latest survey about a circle and to the surveys about projects in it.
     ///
-    /// @param metres how far the circle extends to each side of its centre
     /// @param until counts only earlier answers; null for all
     public Map<String, Satisfaction> ofCircles(List<Area> areas, @Nullable Instant until) {
         return jdbc
