@@ -214,12 +214,6 @@ export default {
   noEvent: 'Não é um evento',
   replay: 'Reprocessar',
   replayed: 'Reprocessado',
-  jobInterrupted: job => `O servidor parou durante uma tarefa em segundo plano: ${job}`,
-  routePlanning: 'planeamento de rotas',
-  jobRetry: (count, time) =>
-    `${many(count, 'vez', 'vezes')} · ${time ? `nova tentativa às ${time}` : 'a tentar de novo'}`,
-  retryNow: 'Tentar agora',
-  retryRequested: 'A tarefa começa dentro de momentos',
   discard: 'Descartar',
   discardMeans: count => `${many(count, 'mensagem fica', 'mensagens ficam')} sem efeito.`,
   discarded: 'Descartado',

@@ -197,12 +197,6 @@ export default {
   noEvent: '无法解析的消息',
   replay: '重试',
   replayed: '已重试',
-  jobInterrupted: (/** @type {string} */ job) => `服务器在执行后台任务时停止：${job}`,
-  routePlanning: '规划路线',
-  jobRetry: (/** @type {number} */ count, /** @type {string | undefined} */ time) =>
-    `${count} 次 · ${time ? `${time} 再试` : '正在重试'}`,
-  retryNow: '立即重试',
-  retryRequested: '任务即将开始',
   discard: '丢弃',
   discardMeans: (/** @type {number} */ count) => `${count} 条消息将不再处理。`,
   discarded: '已丢弃',

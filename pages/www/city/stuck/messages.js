@@ -1,6 +1,6 @@
 /// Stuck messages: disabled webhook endpoints, dead letters, and background jobs that a crash interrupted.
 import { requestJson, requestWithRetry } from '../../shared/api.js';
-import { formatTime } from '../../shared/i18n.js';
+import { queueImport } from '../../shared/lazy.js';
 import { fetchAll } from '../../shared/lists.js';
 import { polled, cachedResource } from '../../shared/polling.js';
 import { texts } from '../texts.js';
@@ -43,13 +43,14 @@ const deadLetters = polled(async () => {
   return [...groups.values()];
 }, pollSeconds(30));
 
-const interruptedJobs = polled(
-  async () =>
-    (
-      await Promise.all(SERVICES.map(service => requestJson('GET', `/v1/services/${service}/interrupted-jobs`)))
-    ).flatMap(list => list.items),
-  pollSeconds(30),
-);
+/** @type {() => import('../../shared/polling.js').Polled<StuckItem[]>} */
+const jobs = polled(async () => {
+  const found = await Promise.all(
+    SERVICES.map(service => requestJson('GET', `/v1/services/${service}/interrupted-jobs`)),
+  );
+  const items = found.flatMap(list => list.items);
+  return items.length ? (await queueImport(() => import('./jobs/jobs.js'))).jobItems(items, jobs) : [];
+}, pollSeconds(30));
 
 /**
  * Returns the name of an endpoint's owner, if that is an organisation.
@@ -121,37 +122,9 @@ const deadLettersItem = group => ({
   }),
 });
 
-/**
- * @param {{service: string, kind: string, interruptions: number, aliveAt: string, retryAt?: string}} job
- * @returns {StuckItem}
- */
-const interruptedJobItem = ({ service, kind, interruptions, aliveAt, retryAt }) => ({
-  key: `${service} ${kind}`,
-  group: 'messages',
-  urgency: interruptions > 1 ? 2 : 6,
-  since: aliveAt,
-  title: texts.jobInterrupted(kind === 'plan-routes' ? texts.routePlanning : kind),
-  details: () => ({
-    more: texts.jobRetry(interruptions, retryAt && formatTime(retryAt)),
-    where: service,
-    actions: retryAt
-      ? [
-          {
-            name: texts.retryNow,
-            run: () =>
-              requestWithRetry('POST', `/v1/services/${service}/interrupted-jobs/${kind}/retry`).then(
-                interruptedJobs().reload,
-              ),
-            done: texts.retryRequested,
-          },
-        ]
-      : [],
-  }),
-});
-
 /** @type {import('./item.js').Source[]} */
 export const SOURCES = [
   { name: texts.sources.endpoints, source: endpoints, toItem: endpointItem },
   { name: texts.sources.letters, source: deadLetters, toItem: deadLettersItem },
-  { name: texts.sources.backgroundJobs, source: interruptedJobs, toItem: interruptedJobItem },
+  { name: texts.sources.backgroundJobs, source: jobs, toItem: item => item },
 ];

@@ -103,6 +103,7 @@ class OrderAccessIT extends CouponJourney {
                 .on("getPrivacySettings")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/privacy-settings"))
                 .on("listInterruptedJobs")
+                .hasFewRows("the code fixes the kinds")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/interrupted-jobs"))
                 .on("retryInterruptedJob")
                 .as(

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -304,10 +305,15 @@ public class Book {
 
     /// Returns the resident's charges for this time at the current prices; null if it is free.
     @Nullable Charges charges(List<RequestedResource> lines, Span span, ZoneId zone, @Nullable UUID residentId) {
+        return tariff(lines, zone, residentId).apply(span);
+    }
+
+    /// Like [#charges(List, Span, ZoneId, UUID)], for any number of times.
+    Function<Span, @Nullable Charges> tariff(List<RequestedResource> lines, ZoneId zone, @Nullable UUID residentId) {
         Set<String> groups = lines.isEmpty() || residentId == null
                 ? Set.of()
                 : facilities.groupsOf(lines.getFirst().resource().facilityId(), residentId);
-        return charges(lines, use(span, zone, groups));
+        return span -> charges(lines, use(span, zone, groups));
     }
 
     /// Returns the charges for this use at the current prices; null if it is free.

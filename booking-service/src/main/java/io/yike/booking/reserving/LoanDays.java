@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -106,12 +107,13 @@ public class LoanDays {
                 occupancy
                         .claimedSpans(ids, all, now.plus(settings.overdueFor()), ignoredBookingId)
                         .getOrDefault(tool.id(), List.of()));
+        Function<Span, @Nullable Charges> tariff = book.tariff(List.of(wanted), facility.zone(), residentId);
         return spans.stream()
                 .map(span -> new LoanDay(
                         calendar.dayOf(span.start()),
                         span,
                         terms.isAvailable(span) && pool.freeThroughout(terms.blocked(span)) >= wanted.quantity(),
-                        book.charges(List.of(wanted), span, facility.zone(), residentId)))
+                        tariff.apply(span)))
                 .toList();
     }
 }

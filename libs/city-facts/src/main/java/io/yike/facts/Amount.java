@@ -101,7 +101,8 @@ public enum Amount {
     public BigDecimal startingValue(Currency currency) {
         BigDecimal value = currency.getCurrencyCode().equals("CNY")
                 ? new BigDecimal(yuan)
-                : new BigDecimal(USUAL_FEES.getProperty(currency.getCurrencyCode(), UNKNOWN_FEE))
+                : new BigDecimal(Objects.requireNonNullElse(
+                                USUAL_FEES.getProperty(currency.getCurrencyCode()), UNKNOWN_FEE))
                         .multiply(new BigDecimal(deliveryFees));
         return value.setScale(currency.getDefaultFractionDigits(), RoundingMode.HALF_UP);
     }

@@ -301,6 +301,7 @@ class DeadLettersApiTest {
                 .hasFewRows("the code fixes the kinds")
                 .as(Role.SERVICE, () -> OwnersCall.by(Tokens.service()).get(ATTENTION))
                 .on("listInterruptedJobs")
+                .hasFewRows("the code fixes the kinds")
                 .as(Role.OPERATOR, () -> byOperator().get(JOBS))
                 .on("retryInterruptedJob")
                 .as(Role.OPERATOR, () -> byOperator().post(JOBS + "/sum-up/retry"))

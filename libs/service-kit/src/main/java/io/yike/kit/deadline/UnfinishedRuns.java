@@ -93,8 +93,8 @@ final class UnfinishedRuns {
     }
 
     List<Interrupted> list() {
-        return jdbc.sql("SELECT DISTINCT ON (kind) * FROM (" + INTERRUPTED
-                        + ") AS interrupted ORDER BY kind, interruptions DESC, retry_at")
+        return jdbc.sql("SELECT DISTINCT ON (kind COLLATE pg_c_utf8) * FROM (" + INTERRUPTED
+                        + ") AS interrupted ORDER BY kind COLLATE pg_c_utf8, interruptions DESC, retry_at")
                 .param("now", Row.utc(clock.instant()))
                 .query(Row.to(row -> new Interrupted(
                         row.text("kind"),
