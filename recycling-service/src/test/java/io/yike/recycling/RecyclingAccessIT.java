@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -184,6 +185,35 @@ class RecyclingAccessIT {
                                 .formatted(crewWithTransfers(city), today(city))))
                 .on("listRecyclingTransfers")
                 .withRows(() -> by(OPERATOR).get("/v1/recycling-transfers?party=" + crewWithTransfers(city)))
+                .on("listDueBins")
+                .withRows(() -> {
+                    String path = "/v1/collection-day/bins";
+                    severalTimes(_ -> city.reportReadings(
+                            city.bin(), Map.of("measuredAt", city.now().toString(), "fillPercent", 95)));
+                    Awaitility.await()
+                            .until(() -> city.operator()
+                                    .get(path)
+                                    .json()
+                                    .path("items")
+                                    .has(2));
+                    return by(OPERATOR).get(path);
+                })
+                .on("listCrewDependents")
+                .withRows(() -> {
+                    Map<String, Object> island = Map.of("lat", 20.0, "lng", 110.0);
+                    UUID crewId = city.newCrew(Map.of("depot", island, "shiftStart", "00:00", "shiftEnd", "23:59"));
+                    Map<String, Object> pickup =
+                            new HashMap<>(RecyclingFixture.newPickup(city.slot(Duration.ofDays(3), 9), sofa));
+                    pickup.put("place", island);
+                    severalTimes(_ -> {
+                        UUID resident = UUID.randomUUID();
+                        String id = city.resident(resident)
+                                .post("/v1/pickups", pickup)
+                                .text("/pickupId");
+                        city.confirm(resident, UUID.fromString(id), "at_door");
+                    });
+                    return by(OPERATOR).get("/v1/crews/" + crewId + "/dependents");
+                })
                 .on("listDropOffsInProgress")
                 .hasFewRows("a resident has at most one")
                 .on("listPickupCheckouts")

@@ -86,7 +86,7 @@ public final class WideBench implements Callable<Integer> {
     }
 
     private Map<String, Cost> measure(int percent) throws IOException, InterruptedException, SQLException {
-        print("%nfilling a city of %d %%".formatted(percent));
+        print(String.format(Locale.ROOT, "%nfilling a city of %d %%", percent));
         try (var served =
                 ServedCity.start(ServedCity.thisCheckout(), Optional.ofNullable(streets), "server.memory: 1500m")) {
             var meter = new CostMeter(served);

@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
@@ -50,10 +51,10 @@ public class CrewCoverage implements PickupCoverage {
     }
 
     @Override
-    public Predicate<Slot> servedSlots(PickupNeeds needs) {
+    public Function<PickupNeeds, Predicate<Slot>> servedSlots() {
         List<Crew> all = crews.listCrews();
         Set<LocalDate> daysOff = holidays.dates();
-        return slot ->
+        return needs -> slot ->
                 refusal(all, needs, onDuty(slot.start(), slot.end(), daysOff)).isEmpty();
     }
 

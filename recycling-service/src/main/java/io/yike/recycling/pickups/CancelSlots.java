@@ -5,6 +5,7 @@ import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.credit.Credits;
 import io.yike.recycling.pickups.domain.Actor;
 import io.yike.recycling.pickups.domain.Pickup;
+import io.yike.recycling.pickups.domain.PickupNeeds;
 import io.yike.recycling.pickups.domain.PickupRefusal;
 import io.yike.recycling.pickups.domain.PickupState;
 import io.yike.recycling.pickups.domain.Slot;
@@ -134,9 +135,8 @@ public class CancelSlots {
     }
 
     private Answer plan(List<UUID> slotIds, Remedy remedy, boolean locks) {
-        List<Slot> sources =
-                slotIds.stream().flatMap(slotId -> slots.find(slotId).stream()).toList();
-        if (sources.size() < slotIds.size()) {
+        List<Slot> sources = slots.findAll(slotIds);
+        if (sources.size() < Set.copyOf(slotIds).size()) {
             return new Answer.Denied(PickupRefusal.SLOT_UNKNOWN);
         }
         List<Pickup> active = pickups.listActiveIn(slotIds, locks);
@@ -202,6 +202,7 @@ public class CancelSlots {
                 slots.listFreeAfter(clock.instant().plus(settings.pickups().lead()), MAX_CANDIDATE_SLOTS).stream()
                         .filter(slot -> !sourceIds.contains(slot.id()))
                         .toList();
+        Function<PickupNeeds, Predicate<Slot>> served = coverage.servedSlots();
         Map<UUID, Integer> given = new HashMap<>();
         return affect(active, pickup -> {
             Optional<Slot> target = candidates.stream()
@@ -214,8 +215,7 @@ public class CancelSlots {
                                                     .toLocalTime(),
                                             slot.start().atZone(settings.zone()).toLocalTime())
                                     .abs()))
-                    .filter(slot ->
-                            coverage.refusal(pickup, slot.start(), slot.end()).isEmpty())
+                    .filter(served.apply(PickupNeeds.of(pickup)))
                     .findFirst();
             target.ifPresent(slot -> given.merge(slot.id(), 1, Integer::sum));
             return target;

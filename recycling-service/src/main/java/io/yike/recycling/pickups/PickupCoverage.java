@@ -6,6 +6,7 @@ import io.yike.recycling.pickups.domain.PickupRefusal;
 import io.yike.recycling.pickups.domain.Slot;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Checks pickups against the crews.
@@ -22,6 +23,6 @@ public interface PickupCoverage {
     /// Returns why no crew can meet the needs at any time; empty if one can.
     Optional<PickupRefusal> refusalAtAnyTime(PickupNeeds needs);
 
-    /// Returns a test of whether a crew can meet the needs in a slot.
-    Predicate<Slot> servedSlots(PickupNeeds needs);
+    /// Reads the crews, and returns for any needs a test of whether a crew can meet them in a slot.
+    Function<PickupNeeds, Predicate<Slot>> servedSlots();
 }

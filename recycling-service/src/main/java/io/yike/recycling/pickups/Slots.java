@@ -41,6 +41,14 @@ public class Slots {
                 .optional();
     }
 
+    /// Returns the slots with these ids, earliest first.
+    List<Slot> findAll(List<UUID> slotIds) {
+        return jdbc.sql("SELECT * FROM pickup_slot WHERE slot_id = ANY (:ids) ORDER BY starts_at, slot_id")
+                .param("ids", slotIds.toArray(UUID[]::new))
+                .query(Row.to(Slots::slot))
+                .list();
+    }
+
     /// Finds the row by id and locks it until the transaction ends.
     public Optional<Slot> findLocked(UUID slotId) {
         return jdbc.sql("SELECT * FROM pickup_slot WHERE slot_id = :id FOR UPDATE")

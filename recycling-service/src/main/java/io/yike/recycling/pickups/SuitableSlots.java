@@ -38,7 +38,7 @@ public class SuitableSlots {
     public Unserved unserved(PickupNeeds needs) {
         return new Unserved(
                 slots.listAfter(clock.instant(), Slots.MAX_LISTED).stream()
-                        .filter(coverage.servedSlots(needs).negate())
+                        .filter(coverage.servedSlots().apply(needs).negate())
                         .map(Slot::id)
                         .toList(),
                 coverage.refusalAtAnyTime(needs));
@@ -52,7 +52,7 @@ public class SuitableSlots {
         List<Slot> suitable = upcoming.items().stream()
                 .filter(slot -> !slot.closed())
                 .filter(slot -> pickup.state().endedAt() != null || !slot.id().equals(pickup.slotId()))
-                .filter(coverage.servedSlots(PickupNeeds.of(pickup, RebookPickup.itemsToCollect(pickup))))
+                .filter(coverage.servedSlots().apply(PickupNeeds.of(pickup, RebookPickup.itemsToCollect(pickup))))
                 .toList();
         return new Capped<>(suitable, upcoming.isCut());
     }

@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
@@ -257,10 +258,10 @@ class PointsController implements PointsApi {
     public ResponseEntity<RecyclingDeviceListJson> listPointDevices(UUID pointId) {
         currentCaller.get().require(Role.OPERATOR);
         var point = points.find(pointId).orElseThrow(Access::notFound);
-        return ResponseEntity.ok(new RecyclingDeviceListJson(
-                points.listDevices(point.bins().stream().map(Bin::id).toList()).stream()
-                        .map(this::json)
-                        .toList()));
+        Map<UUID, Bin> bins = point.bins().stream().collect(Collectors.toMap(Bin::id, bin -> bin));
+        return ResponseEntity.ok(new RecyclingDeviceListJson(points.listDevices(List.copyOf(bins.keySet())).stream()
+                .map(device -> json(device, Objects.requireNonNull(bins.get(device.binId()))))
+                .toList()));
     }
 
     @Override
@@ -271,7 +272,10 @@ class PointsController implements PointsApi {
     }
 
     private RecyclingDeviceJson json(Device device) {
-        Bin bin = points.getBin(device.binId());
+        return json(device, points.getBin(device.binId()));
+    }
+
+    private static RecyclingDeviceJson json(Device device, Bin bin) {
         Sensor sensor = device.sensor();
         return new RecyclingDeviceJson(
                         device.id(),

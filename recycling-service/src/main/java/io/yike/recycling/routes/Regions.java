@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /// of its places. It needs no travel times itself.
 ///
 /// A day that is too large is halved until each part fits. Each half gets half of each kind of vehicle, with the jobs
-/// that they already have, and as many of the other jobs as suits their working time. The borders are drawn anew for
+/// that they already have, and as many of the other jobs as suits their shifts. The borders are drawn anew for
 /// each plan.
 public final class Regions {
 
@@ -31,6 +32,8 @@ public final class Regions {
 
     /// A half may exceed its share by this much of the planned jobs, so that a few new jobs go to the nearer vehicles.
     private static final double TOLERATED_IMBALANCE = 0.1;
+
+    private static final int ENOUGH_SHARED_SECONDS = 3_600;
 
     /// The indexes of some vehicles and their jobs, in ascending order.
     public record Region(List<Integer> vehicles, List<Integer> jobs) {}
@@ -149,57 +152,97 @@ public final class Regions {
         }
         List<Integer> ofFirst = new ArrayList<>();
         List<Integer> ofSecond = new ArrayList<>();
-        for (List<Integer> alike : groups(waiting, job -> jobs.get(job).skills())) {
-            // Negative where the first half is nearer, and infinite if only one half can carry the job.
-            Map<Integer, Double> leaning = new HashMap<>();
-            alike.forEach(job -> leaning.put(job, distance(first, job) - distance(second, job)));
-            alike.sort(Comparator.<Integer, Double>comparing(job -> leaning.getOrDefault(job, 0.0))
-                    .thenComparingDouble(job -> axis.applyAsDouble(placeOf(job))));
-            int count = share(first, second, jobs.get(alike.getFirst()).skills(), leaning.values());
-            ofFirst.addAll(alike.subList(0, count));
-            ofSecond.addAll(alike.subList(count, alike.size()));
-        }
+        Map<Kind, List<Integer>> byKind = waiting.stream()
+                .collect(Collectors.groupingBy(job -> kind(fleet, job), LinkedHashMap::new, Collectors.toList()));
+        // The jobs that few vehicles can do come first, so that the others even out the work.
+        byKind.entrySet().stream()
+                .sorted(Comparator.comparingInt(each -> each.getKey().able().cardinality()))
+                .forEachOrdered(each -> {
+                    Half one = half(first, ofFirst, each.getKey(), each.getValue());
+                    Half other = half(second, ofSecond, each.getKey(), each.getValue());
+                    // Negative where the first half is nearer, and infinite if only one half can do the job.
+                    Map<Integer, Double> leaning = new HashMap<>();
+                    each.getValue().forEach(job -> leaning.put(job, distance(one, job) - distance(other, job)));
+                    List<Integer> alike = each.getValue().stream()
+                            .sorted(Comparator.<Integer, Double>comparing(job -> leaning.getOrDefault(job, 0.0))
+                                    .thenComparingDouble(job -> axis.applyAsDouble(placeOf(job))))
+                            .toList();
+                    int count = share(one, other, leaning.values());
+                    ofFirst.addAll(alike.subList(0, count));
+                    ofSecond.addAll(alike.subList(count, alike.size()));
+                });
         divide(first, ofFirst);
         divide(second, ofSecond);
     }
 
-    /// Returns how many of the waiting jobs that need these skills go to the first half.
-    private int share(List<Integer> first, List<Integer> second, int skills, Collection<Double> leanings) {
-        long plannedFirst = countPlanned(first, skills);
-        long plannedBoth = plannedFirst + countPlanned(second, skills);
-        double seconds = workingSeconds(first, skills);
-        double fair =
-                (plannedBoth + leanings.size()) * seconds / (seconds + workingSeconds(second, skills)) - plannedFirst;
-        double nearer = Math.clamp(
-                fair, (double) leanings.stream().filter(leaning -> leaning < 0).count(), (double)
-                        leanings.stream().filter(leaning -> leaning <= 0).count());
-        double tolerance = TOLERATED_IMBALANCE * plannedBoth;
-        return Math.clamp(
-                Math.round(Math.clamp(nearer, fair - tolerance, fair + tolerance)),
-                (int) leanings.stream()
-                        .filter(leaning -> leaning == Double.NEGATIVE_INFINITY)
-                        .count(),
-                (int) leanings.stream()
-                        .filter(leaning -> leaning < Double.POSITIVE_INFINITY)
-                        .count());
-    }
+    /// Jobs that need the same skills, and that the same vehicles can do.
+    private record Kind(int skills, BitSet able) {}
 
-    private long countPlanned(List<Integer> fleet, int skills) {
-        return plannedOf(fleet).filter(job -> jobs.get(job).skills() == skills).count();
-    }
-
-    private double workingSeconds(List<Integer> fleet, int skills) {
-        return fleet.stream()
-                .map(vehicles::get)
-                .filter(vehicle -> vehicle.hasSkills(skills))
-                .mapToDouble(vehicle -> Math.max(1, vehicle.shiftEnd() - vehicle.shiftStart()))
-                .sum();
-    }
-
-    /// Returns the distance from the job to the nearest vehicle that can carry it.
-    private double distance(List<Integer> fleet, int job) {
-        return fleet.stream()
+    /// A vehicle that can carry the job can do it if its shift shares enough of the job's hours, or if none shares
+    /// more.
+    private Kind kind(List<Integer> fleet, int job) {
+        int[] carriers = fleet.stream()
+                .mapToInt(vehicle -> vehicle)
                 .filter(vehicle -> vehicles.get(vehicle).canCarry(jobs.get(job)))
+                .toArray();
+        int enough = Math.min(
+                ENOUGH_SHARED_SECONDS,
+                IntStream.of(carriers)
+                        .map(vehicle -> sharedSeconds(vehicle, job))
+                        .max()
+                        .orElseThrow());
+        BitSet able = new BitSet();
+        IntStream.of(carriers)
+                .filter(vehicle -> sharedSeconds(vehicle, job) >= enough)
+                .forEach(able::set);
+        return new Kind(jobs.get(job).skills(), able);
+    }
+
+    private int sharedSeconds(int vehicle, int job) {
+        return Math.max(
+                1,
+                Math.min(vehicles.get(vehicle).shiftEnd(), jobs.get(job).closes())
+                        - Math.max(
+                                vehicles.get(vehicle).shiftStart(),
+                                jobs.get(job).opens()));
+    }
+
+    /// What one half of a fleet offers to a kind of job.
+    ///
+    /// @param able the vehicles that can do the jobs
+    /// @param load how many jobs with the same skills they have already
+    /// @param seconds a measure of their working time within the jobs' hours
+    private record Half(List<Integer> able, long load, double seconds) {}
+
+    private Half half(List<Integer> fleet, List<Integer> given, Kind kind, List<Integer> alike) {
+        List<Integer> able = fleet.stream().filter(kind.able()::get).toList();
+        return new Half(
+                able,
+                Stream.concat(plannedOf(able), given.stream())
+                        .filter(job -> jobs.get(job).skills() == kind.skills())
+                        .count(),
+                able.stream()
+                        .flatMapToDouble(vehicle -> alike.stream().mapToDouble(job -> sharedSeconds(vehicle, job)))
+                        .sum());
+    }
+
+    /// Returns how many waiting jobs of one kind go to the first half.
+    private static int share(Half first, Half second, Collection<Double> leanings) {
+        if (first.able().isEmpty() || second.able().isEmpty()) {
+            return first.able().isEmpty() ? 0 : leanings.size();
+        }
+        long load = first.load() + second.load();
+        double fair = (load + leanings.size()) * first.seconds() / (first.seconds() + second.seconds()) - first.load();
+        long nearer = leanings.stream().filter(leaning -> leaning < 0).count();
+        long asNear = leanings.stream().filter(leaning -> leaning <= 0).count();
+        double tolerance = TOLERATED_IMBALANCE * load;
+        double wanted = Math.clamp(fair, (double) nearer, (double) asNear);
+        return Math.clamp(Math.round(Math.clamp(wanted, fair - tolerance, fair + tolerance)), 0, leanings.size());
+    }
+
+    /// Returns the distance from the job to the nearest vehicle that can do it.
+    private double distance(Half half, int job) {
+        return half.able().stream()
                 .mapToDouble(vehicle -> centres.get(vehicle).distanceTo(placeOf(job)))
                 .min()
                 .orElse(Double.POSITIVE_INFINITY);

@@ -106,6 +106,21 @@ class RegionsTest {
     }
 
     @Test
+    void aPickupGoesToARegionWhoseCrewWorksInItsSlot() {
+        points(6000, 1);
+        crews(8, 1);
+        vehicles.add(new Vehicle(0, 0, 6 * 3600, 17 * 3600 + 300, 1000, 1000, 2));
+        vehicles.add(new Vehicle(0, 0, 15 * 3600, 22 * 3600, 1000, 1000, 2));
+        IntStream.rangeClosed(1, 12).forEach(place -> jobs.add(new Job(place, 17 * 3600, 20 * 3600, 60, 50, 50, 2)));
+
+        assertThat(divide(NO_PLAN, 2000).regions())
+                .filteredOn(region -> region.vehicles().contains(9))
+                .singleElement()
+                .satisfies(region -> assertThat(region.jobs())
+                        .containsAll(IntStream.range(6000, 6012).boxed().toList()));
+    }
+
+    @Test
     void oneCrewGetsTheMostUrgentJobsOfAWholeCity() {
         points(6000, 1);
         jobs.set(17, jobs.get(17).withUrgency(9));

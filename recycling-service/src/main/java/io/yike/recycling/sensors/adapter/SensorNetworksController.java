@@ -121,7 +121,7 @@ class SensorNetworksController implements SensorNetworksApi {
         currentCaller.get().require(Role.OPERATOR);
         Map<UUID, Integer> sensors = points.countSensors();
         return ResponseEntity.ok(new SensorNetworkListJson(networks.list().stream()
-                .map(network -> summary(network, points.countSensors()).unknownDevices(null))
+                .map(network -> summary(network, sensors).unknownDevices(null))
                 .toList()));
     }
 
