@@ -27,15 +27,18 @@ public record DeskAllocation(List<UUID> units, List<Claim> expected, List<Claim>
 
     /// Places a handed-out claim, unless it takes a unit from a booking that has one.
     public Optional<Placement> place(Claim lent) {
-        if (!hasUpcomingClaims()
-                && stored.stream().noneMatch(other -> other.unitId().equals(lent.unitId()))) {
+        if (stored.stream()
+                .anyMatch(other -> other.out()
+                        && other.unitId().equals(lent.unitId())
+                        && other.blocked().overlaps(lent.blocked()))) {
+            return Optional.empty();
+        }
+        if (!hasUpcomingClaims()) {
             return Optional.of(new Placement(lent, List.of(), Set.of()));
         }
-        return delayedBy(lent).isEmpty()
-                ? movesFor(lent, expected)
-                        .or(() -> movesFor(lent, stored))
-                        .map(moves -> new Placement(lent, moves, Set.of()))
-                : Optional.empty();
+        return movesFor(lent, expected)
+                .or(() -> delayedBy(lent).isEmpty() ? movesFor(lent, stored) : Optional.empty())
+                .map(moves -> new Placement(lent, moves, Set.of()));
     }
 
     /// Places a loan that is a fact. Claims cannot overlap, so its claim ends where the next one of its unit begins.
