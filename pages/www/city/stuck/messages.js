@@ -2,9 +2,9 @@
 import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { queueImport } from '../../shared/lazy.js';
 import { fetchAll } from '../../shared/lists.js';
-import { polled, cachedResource } from '../../shared/polling.js';
+import { polled } from '../../shared/polling.js';
 import { texts } from '../texts.js';
-import { decide, nameIfLoaded, pollSeconds } from './item.js';
+import { decide, pollSeconds } from './item.js';
 
 /** @typedef {import('./item.js').StuckItem} StuckItem */
 
@@ -19,7 +19,15 @@ const SERVICES = [
   'city-service',
 ];
 
-const endpoints = polled(() => fetchAll('/v1/webhook-endpoints?state=disabled'), pollSeconds(30));
+/** @type {() => import('../../shared/polling.js').Polled<StuckItem[]>} */
+const endpoints = polled(async () => {
+  /** @type {import('../../types.js').Endpoint[]} */
+  const disabled = await fetchAll('/v1/webhook-endpoints?state=disabled');
+  if (!disabled.length) return [];
+  const { endpointItem } = await queueImport(() => import('./endpoints.js'));
+  return disabled.map(endpoint => endpointItem(endpoint, endpoints));
+}, pollSeconds(30));
+
 /** The open dead letters, grouped by service and event type, so that the operator handles each group at once. */
 const deadLetters = polled(async () => {
   /** @type {any[][]} */
@@ -51,41 +59,6 @@ const jobs = polled(async () => {
   const items = found.flatMap(list => list.items);
   return items.length ? (await queueImport(() => import('./jobs/jobs.js'))).jobItems(items, jobs) : [];
 }, pollSeconds(30));
-
-/**
- * Returns the name of an endpoint's owner, if that is an organisation.
- * @param {string} party
- */
-function ownerOf(party) {
-  const [kind = '', id] = party.split(':');
-  return ['platform', 'chain', 'fleet'].includes(kind)
-    ? nameIfLoaded(cachedResource(`/v1/organisations/${id}`))
-    : undefined;
-}
-
-/**
- * @param {import('../../types.js').Endpoint} endpoint
- * @returns {StuckItem}
- */
-const endpointItem = endpoint => ({
-  key: endpoint.endpointId,
-  group: 'messages',
-  urgency: 8,
-  since: endpoint.disabled?.at ?? endpoint.changedAt,
-  title: texts.endpointOff,
-  details: () => ({
-    more: new URL(endpoint.url).host,
-    where: ownerOf(endpoint.party),
-    actions: [
-      {
-        name: texts.resume,
-        run: () =>
-          requestWithRetry('POST', `/v1/webhook-endpoints/${endpoint.endpointId}/resume`).then(endpoints().reload),
-        done: texts.resumed,
-      },
-    ],
-  }),
-});
 
 /**
  * @param {import('../../types.js').DeadLetters} group
@@ -124,7 +97,7 @@ const deadLettersItem = group => ({
 
 /** @type {import('./item.js').Source[]} */
 export const SOURCES = [
-  { name: texts.sources.endpoints, source: endpoints, toItem: endpointItem },
+  { name: texts.sources.endpoints, source: endpoints, toItem: item => item },
   { name: texts.sources.letters, source: deadLetters, toItem: deadLettersItem },
   { name: texts.sources.backgroundJobs, source: jobs, toItem: item => item },
 ];
