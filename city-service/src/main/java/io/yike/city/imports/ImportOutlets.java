@@ -18,6 +18,7 @@ import io.yike.city.register.Register;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules;
 import io.yike.kit.id.Ids;
+import io.yike.memory.MemoryBudget;
 import io.yike.travel.Coordinate;
 import java.time.Clock;
 import java.time.Instant;
@@ -43,6 +44,11 @@ class ImportOutlets {
 
     /// The margin in degrees around the file's outlets, within which known outlets are loaded for matching.
     private static final double MARGIN_DEGREES = 0.003;
+
+    /// The memory of a line with its new outlet, and of a known outlet's entry in the matcher.
+    private static final int LINE_BYTES = 1_200;
+
+    private static final int KNOWN_ENTRY_BYTES = 600;
 
     private final OutletImports imports;
     private final Outlets outlets;
@@ -74,6 +80,7 @@ class ImportOutlets {
     ///
     /// @param trial a dry run, which changes no outlet
     OutletImport importRegister(Register register, @Nullable String name, boolean trial) {
+        MemoryBudget.hold((long) LINE_BYTES * register.lines().size());
         imports.prepareLargeImport();
         ImportRun run = new ImportRun(register.lines(), trial);
         List<Line> pendingLines = register.lines();
@@ -283,7 +290,10 @@ class ImportOutlets {
                                             .max()
                                             .orElseThrow()
                                     + MARGIN_DEGREES)
-                    .forEach(outletsByKey -> matcher.add(outletsByKey.outletId(), outletsByKey.entry()));
+                    .forEach(known -> {
+                        MemoryBudget.hold(KNOWN_ENTRY_BYTES);
+                        matcher.add(known.outletId(), known.entry());
+                    });
         }
         return matcher;
     }

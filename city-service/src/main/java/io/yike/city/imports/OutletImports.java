@@ -125,8 +125,7 @@ class OutletImports {
                                 .addValue("reason", line.reason())
                                 .addValue("entry", json.writeValueAsString(line.entry()))
                                 .addValue("outlet", line.outletId())
-                                .addValue("candidates", texts(line.candidates())))
-                        .toArray(MapSqlParameterSource[]::new));
+                                .addValue("candidates", texts(line.candidates()))));
     }
 
     private static String texts(List<UUID> ids) {
@@ -144,8 +143,7 @@ class OutletImports {
                                 .addValue("import", importId)
                                 .addValue("line", line.number())
                                 .addValue("verdict", wireValue(line.verdict()))
-                                .addValue("outlet", line.outletId()))
-                        .toArray(MapSqlParameterSource[]::new));
+                                .addValue("outlet", line.outletId())));
         jdbc.sql("""
                         UPDATE outlet_import i
                            SET (taken, review, refused) =

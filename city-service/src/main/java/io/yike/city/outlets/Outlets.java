@@ -82,10 +82,7 @@ public class Outlets {
                                     closed_by_itself, version, added_at, second_name, second_address)
                 VALUES (:id, :name, :address, :latitude, :longitude, CAST(:categories AS text[]), CAST(:skills AS text[]),
                         :phone, :squareMetres, CAST(:hours AS jsonb), CAST(:stops AS jsonb), :closedUntil, :chain, :edited, :sign,
-                        :strength, :signAt, :doubtedAt, :closedAt, :byItself, :version, :addedAt, :secondName, :secondAddress)""",
-                added.stream()
-                        .map(outlet -> values(outlet).addValue("addedAt", Row.utc(outlet.addedAt())))
-                        .toArray(MapSqlParameterSource[]::new));
+                        :strength, :signAt, :doubtedAt, :closedAt, :byItself, :version, :addedAt, :secondName, :secondAddress)""", added.stream().map(outlet -> values(outlet).addValue("addedAt", Row.utc(outlet.addedAt()))));
     }
 
     /// Updates an outlet. `before` is its state when it was read, and decides whether cached maps are invalidated.

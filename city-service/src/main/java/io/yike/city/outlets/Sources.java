@@ -105,8 +105,7 @@ public class Sources {
                                         "entry",
                                         json.writeValueAsString(
                                                 keyedEntry.getValue().entry()))
-                                .addValue("now", Row.utc(now)))
-                        .toArray(MapSqlParameterSource[]::new));
+                                .addValue("now", Row.utc(now))));
     }
 
     /// The combined data from all sources of an outlet except one.

@@ -13,6 +13,7 @@ import io.yike.city.rules.Rulebooks;
 import io.yike.facts.CityFacts;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.memory.MemoryBudget;
 import io.yike.osm.ExtractMemory;
 import io.yike.travel.streets.StreetMap;
 import java.io.File;
@@ -43,6 +44,9 @@ class CityAddresses {
     /// The heap size that is required per point of the extract. A point takes about 300 bytes, and reading may use
     /// a third of the heap.
     private static final long HEAP_BYTES_PER_POINT = 900;
+
+    /// The memory of a listed address while the index is built.
+    private static final long BYTES_PER_LISTED_ADDRESS = 500;
 
     private final AddressList list;
     private final Outlets outlets;
@@ -125,8 +129,11 @@ class CityAddresses {
             }
             log.warn("Address search works without the extract: {}", unreadable.getMessage());
         }
-        list.forEach(collector::listed);
-        AddressIndex index = collector.build();
+        long entries = listImport.map(AddressList.Import::entries).orElse(0);
+        AddressIndex index = MemoryBudget.SHARED.runInTurn(BYTES_PER_LISTED_ADDRESS * entries, () -> {
+            list.forEach(collector::listed);
+            return collector.build();
+        });
         built = new Built(listImport, index);
         return index;
     }

@@ -102,7 +102,7 @@ class CoverageDays {
                 VALUES (:day, :district, :category, :people, :reached, :unknown, :isEstimated)
                 ON CONFLICT (category, day, district)
                 DO UPDATE SET people = excluded.people, reached = excluded.reached, unknown = excluded.unknown,
-                              is_estimated = excluded.is_estimated""", rows.toArray(MapSqlParameterSource[]::new));
+                              is_estimated = excluded.is_estimated""", rows.stream());
     }
 
     private static Map<String, Count> count(Layers layers, int layer, LocalDate day) {

@@ -61,8 +61,7 @@ public class Population {
                                 .addValue("longitude", home.centroid().longitude())
                                 .addValue("people", home.people())
                                 .addValue("district", home.district())
-                                .addValue("isEstimated", home.isEstimated()))
-                        .toArray(MapSqlParameterSource[]::new));
+                                .addValue("isEstimated", home.isEstimated())));
         jdbc.sql(
                         "INSERT INTO population_import (import_id, people, places, imported_at) VALUES (:id, :people, :places, :now)")
                 .param("id", importId)
