@@ -33,10 +33,11 @@ import tools.jackson.databind.json.JsonMapper;
 /// item overrides its fields.
 ///
 /// The first pass keeps the rows for all stores and counts the others. Each further pass keeps the rows of as many
-/// stores as fit a fixed limit, so the memory does not grow with the number of stores.
+/// stores as fit a third of the memory budget, so the memory does not grow with the number of stores.
 final class BranchRows implements Catalogue {
 
-    private static final int MAX_HELD_ROWS = 100_000;
+    private static final int MAX_COMMON_ROWS = 100_000;
+    private static final long BYTES_PER_PASS = MemoryBudget.SHARED.bytes() / 3;
     private static final int ERRORS_SHOWN = 100;
     private static final int BRANCHES_SHOWN = 20;
     private static final int LONGEST_BRANCH = 64;
@@ -62,6 +63,7 @@ final class BranchRows implements Catalogue {
     private final List<TableRow> common = new ArrayList<>();
     private final Map<String, Integer> commonByKey = new HashMap<>();
     private final Map<UUID, Long> counts = new HashMap<>();
+    private final Map<UUID, Long> heapBytes = new HashMap<>();
     private final Map<UUID, List<TableRow>> held = new HashMap<>();
     private final List<LineError> errors = new ArrayList<>();
     private final Set<String> unknownBranches = new LinkedHashSet<>();
@@ -75,7 +77,7 @@ final class BranchRows implements Catalogue {
         this.source = source;
         this.names = new BranchNames(stores);
         source.forEachRow(this::count);
-        if (commonRows > MAX_HELD_ROWS) {
+        if (commonRows > MAX_COMMON_ROWS) {
             throw new ImportLines.Malformed("body", "too_large", "More than 100,000 rows have no branch");
         }
         // An unreadable row may belong to any store, but is no reason to touch one.
@@ -94,6 +96,7 @@ final class BranchRows implements Catalogue {
         Optional<Store> store = storeOf(branch);
         if (store.isPresent()) {
             counts.merge(store.get().id(), 1L, Long::sum);
+            heapBytes.merge(store.get().id(), row.heapBytes(), Long::sum);
             return;
         }
         if (unknownBranchRows++ < ERRORS_SHOWN) {
@@ -105,7 +108,7 @@ final class BranchRows implements Catalogue {
     }
 
     private void addCommon(TableRow row) {
-        if (++commonRows > MAX_HELD_ROWS) {
+        if (++commonRows > MAX_COMMON_ROWS) {
             return;
         }
         Map<String, String> fields = new HashMap<>(row.fields());
@@ -170,16 +173,16 @@ final class BranchRows implements Catalogue {
     private void holdFrom(Store first) throws IOException {
         held.clear();
         heldMemory.release();
-        long rows = 0;
+        long bytes = 0;
         for (Store store : covered.subList(covered.indexOf(first), covered.size())) {
-            long own = counts.getOrDefault(store.id(), 0L);
-            if (!held.isEmpty() && rows + own > MAX_HELD_ROWS) {
+            long own = heapBytes.getOrDefault(store.id(), 0L);
+            if (!held.isEmpty() && bytes + own > BYTES_PER_PASS) {
                 break;
             }
-            rows += own;
+            bytes += own;
             held.put(store.id(), new ArrayList<>());
         }
-        if (rows > 0) {
+        if (bytes > 0) {
             source.forEachRow(row -> Optional.of(branchOf(row))
                     .filter(branch -> !branch.isEmpty())
                     .flatMap(this::storeOf)
