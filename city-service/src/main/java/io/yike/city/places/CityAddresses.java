@@ -45,8 +45,8 @@ class CityAddresses {
     /// a third of the heap.
     private static final long HEAP_BYTES_PER_POINT = 900;
 
-    /// The memory of a listed address while the index is built.
-    private static final long BYTES_PER_LISTED_ADDRESS = 500;
+    /// The memory of a listed address in the index.
+    private static final long BYTES_PER_LISTED_ADDRESS = 700;
 
     private final AddressList list;
     private final Outlets outlets;

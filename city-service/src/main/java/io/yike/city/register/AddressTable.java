@@ -58,8 +58,9 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
     private static final Pattern ZERO_FRACTION = Pattern.compile("^(\\d+)[.,]0+$");
     private static final int MAX_ALIASES = 10;
 
-    /// The memory of an address beside its characters, with its share of the statement that stores it.
-    private static final int ADDRESS_BYTES = 500;
+    /// The memory of an address beside its characters. Its index outlives the import, and exists twice while it is
+    /// rebuilt, so both are counted here.
+    private static final int ADDRESS_BYTES = 1_400;
 
     /// The number of leading rows from which the city's bounds are estimated if none are set. Later rows are
     /// streamed.
