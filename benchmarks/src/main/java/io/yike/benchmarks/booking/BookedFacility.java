@@ -330,6 +330,7 @@ public final class BookedFacility implements AutoCloseable {
         CodeSource source =
                 Objects.requireNonNull(Resources.class.getProtectionDomain().getCodeSource());
         List<String> scripts = new ArrayList<>(scripts("db/kit", ""));
+        scripts.addAll(scripts("db/payments", ""));
         scripts.addAll(scripts("db/migration", String.valueOf(source.getLocation())));
         return scripts;
     }
