@@ -134,15 +134,22 @@ let requests = [];
 let lastUpdate = Promise.resolve();
 
 async function pollBookings() {
+  await inTurn(readMissingLists).catch(() => {});
   for (;;) {
-    if (!document.hidden) await refresh().catch(() => {});
     await sleep(POLL_MS);
+    if (!document.hidden) await refresh().catch(() => {});
   }
 }
 
-/** Brings the resources and bookings up to date. Updates take turns, or a list that loads could miss a change. */
-export function refresh() {
-  const update = lastUpdate.then(readChanges).then(readMissingLists);
+/** Brings the resources and bookings up to date. */
+export const refresh = () => inTurn(() => readChanges().then(readMissingLists));
+
+/**
+ * Updates take turns, or a list that loads could miss a change.
+ * @param {() => Promise<void>} read
+ */
+function inTurn(read) {
+  const update = lastUpdate.then(read);
   lastUpdate = update
     .then(
       () => (facilityState.failure = null),

@@ -327,9 +327,11 @@ class DeskPageTest extends PageTest {
         page.waitForCondition(() -> (Boolean) page.evaluate(isRequested));
         // Waits for the module's own imports.
         page.evaluate("yikeModules.load('/keeper/booking.js').then(() => {})");
+        var booking = page.locator("a[href='#/booking/kitchen-b']").first();
+        assertThat(booking).isVisible();
         page.context().setOffline(true);
 
-        page.locator("a[href='#/booking/kitchen-b']").first().click();
+        booking.click();
 
         assertThat(page.locator("dialog .bill")).containsText("11:00");
     }
