@@ -27,7 +27,7 @@ final class UploadConverter extends ResourceHttpMessageConverter {
     private static final Pattern NAME = Pattern.compile("yike-upload-([0-9]{1,18})-.*");
 
     UploadConverter() {
-        deleteLeftovers(new File(System.getProperty("java.io.tmpdir")));
+        deleteLeftovers(new File(System.getProperty("java.io.tmpdir", ".")));
     }
 
     /// Deletes the uploads of killed processes, because they may hold personal data. Other users' files stay.
