@@ -31,6 +31,7 @@
     <module>pages</module>
     <module>libs/tcp-proxy</module>
     <module>libs/engines</module>
+    <module>libs/csv</module>
     <module>libs/memory</module>
     <module>libs/osm</module>
     <module>libs/redis</module>
@@ -126,6 +127,7 @@
     <libphonenumber.version>9.0.43</libphonenumber.version>
     <greenmail.version>2.1.13</greenmail.version>
     <ical4j.version>4.4.0</ical4j.version>
+    <jts.version>1.20.0</jts.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
     <cloudevents.version>4.0.1</cloudevents.version>
@@ -266,6 +268,11 @@
       </dependency>
       <dependency>
         <groupId>io.yike</groupId>
+        <artifactId>csv</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.yike</groupId>
         <artifactId>memory</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -288,6 +295,11 @@
         <groupId>io.yike</groupId>
         <artifactId>engines</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.locationtech.jts</groupId>
+        <artifactId>jts-core</artifactId>
+        <version>${jts.version}</version>
       </dependency>
       <dependency>
         <groupId>org.mnode.ical4j</groupId>

@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>csv</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>memory</artifactId>
     </dependency>
     <dependency>

@@ -27,6 +27,7 @@ import io.yike.contracts.city.model.CircleVersionJson;
 import io.yike.contracts.city.model.SatisfactionJson;
 import io.yike.contracts.city.model.TierJson;
 import io.yike.contracts.city.model.WordsJson;
+import io.yike.csv.Csv;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import java.time.Instant;
@@ -93,24 +94,19 @@ class CirclesController implements CirclesApi {
         Rules rules = rulebooks.rules();
         return ResponseEntity.ok(find(circleId, version).page().categories().stream()
                 .map(categoryCount -> row(categoryCount, rules))
-                .collect(Collectors.joining("", "category,名称,name,tier,outlets\r\n", "")));
+                .collect(Collectors.joining("", Csv.row("category", "名称", "name", "tier", "outlets"), "")));
     }
 
     private static String row(CategoryCount categoryCount, Rules rules) {
         BilingualText name = rules.find(categoryCount.category())
                 .map(Rules.Category::name)
                 .orElse(new BilingualText(categoryCount.category(), categoryCount.category()));
-        return "%s,%s,%s,%s,%s\r\n"
-                .formatted(
-                        categoryCount.category(),
-                        quoted(name.zh()),
-                        quoted(name.en()),
-                        wireValue(categoryCount.tier()),
-                        categoryCount.outlets());
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text.replace("\"", "\"\"") + "\"";
+        return Csv.row(
+                categoryCount.category(),
+                name.zh(),
+                name.en(),
+                wireValue(categoryCount.tier()),
+                categoryCount.outlets());
     }
 
     private Map<String, List<HistoryEntry>> histories(List<Version> versions) {

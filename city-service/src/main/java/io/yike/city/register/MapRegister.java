@@ -1,14 +1,15 @@
 package io.yike.city.register;
 
+import io.yike.csv.Csv;
 import io.yike.facts.CityFacts;
-import io.yike.kit.text.Csv;
 import io.yike.osm.Feature;
 import io.yike.osm.Features;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// the rulebook are left out, so that banks and churches do not wait for a review.
 public final class MapRegister {
 
-    public static final String HEADER = "kind,name,addr:street,addr:housenumber,opening_hours,phone,lat,lng,datum\r\n";
+    public static final String HEADER =
+            Csv.row("kind", "name", "addr:street", "addr:housenumber", "opening_hours", "phone", "lat", "lng", "datum");
 
     private static final List<String> KIND_KEYS =
             List.of("shop", "amenity", "craft", "leisure", "healthcare", "highway", "railway");
@@ -45,25 +47,31 @@ public final class MapRegister {
             UnaryOperator<String> nameOfCategory,
             CityFacts.@Nullable Bounds bounds)
             throws IOException {
-        List<Feature<String>> places = Features.read(
+        List<Feature<List<String>>> places = Features.read(
                 extract,
                 Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_POINT,
                 (_, tags) -> cells(tags, kinds, nameOfCategory));
         return places.stream()
                 .filter(place -> bounds == null || isInReach(place, bounds))
-                .map(place -> String.format(
-                        Locale.ROOT, "%s,%.6f,%.6f,wgs84\r\n", place.value(), place.latitude(), place.longitude()))
+                .map(place -> Csv.row(Stream.concat(
+                                place.value().stream(),
+                                Stream.of(degrees(place.latitude()), degrees(place.longitude()), "wgs84"))
+                        .toArray()))
                 .collect(Collectors.joining("", HEADER, ""));
     }
 
-    private static boolean isInReach(Feature<String> place, CityFacts.Bounds bounds) {
+    private static BigDecimal degrees(double exact) {
+        return BigDecimal.valueOf(exact).setScale(6, RoundingMode.HALF_UP);
+    }
+
+    private static boolean isInReach(Feature<List<String>> place, CityFacts.Bounds bounds) {
         Coordinate nearest = new Coordinate(
                 Math.clamp(place.latitude(), bounds.south(), bounds.north()),
                 Math.clamp(place.longitude(), bounds.west(), bounds.east()));
         return nearest.metresTo(new Coordinate(place.latitude(), place.longitude())) <= MARGIN_METRES;
     }
 
-    private static @Nullable String cells(
+    private static @Nullable List<String> cells(
             Map<String, String> tags, CategoryMatcher kinds, UnaryOperator<String> nameOfCategory) {
         String name = tags.getOrDefault("name", tags.containsKey("shop") ? tags.getOrDefault("brand", "") : "");
         // The US gazetteer, which OpenStreetMap imported, marks places that no longer exist in their names.
@@ -77,10 +85,9 @@ public final class MapRegister {
                 .flatMap(value -> kinds.matchWhole(value).stream())
                 .findFirst();
         return category.map(code -> Stream.concat(
-                                Stream.of(name.isBlank() ? nameOfCategory.apply(code) : name),
+                                Stream.of(code, name.isBlank() ? nameOfCategory.apply(code) : name),
                                 COPIED_KEYS.stream().map(key -> tags.getOrDefault(key, "")))
-                        .map(cell -> Csv.row(cell).stripTrailing())
-                        .collect(Collectors.joining(",", code + ",", "")))
+                        .toList())
                 .orElse(null);
     }
 }

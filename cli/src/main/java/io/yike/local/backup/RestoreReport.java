@@ -1,5 +1,6 @@
 package io.yike.local.backup;
 
+import io.yike.csv.Csv;
 import io.yike.local.engine.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,24 +61,16 @@ public record RestoreReport(Gap gap, List<Finding> findings, List<String> notes)
     }
 
     String csv() {
-        return findings.stream()
-                .map(one -> Stream.of(
+        return Csv.row("kind", "service", "reference", "subject", "amount", "problem", "action")
+                + findings.stream()
+                        .map(one -> Csv.row(
                                 one.kind().name().toLowerCase(Locale.ROOT),
                                 one.service(),
                                 one.reference(),
                                 one.subject(),
                                 one.amount(),
                                 one.problem(),
-                                one.action())
-                        .map(RestoreReport::field)
-                        .collect(Collectors.joining(",", "", "\r\n")))
-                .collect(Collectors.joining("", "kind,service,reference,subject,amount,problem,action\r\n", ""));
-    }
-
-    /// Escapes a CSV field. A field that begins like a formula gets a leading apostrophe, so that a spreadsheet
-    /// does not run it.
-    private static String field(String text) {
-        var plain = text.matches("(?s)[=+@\\t\\r-].*") ? "'" + text : text;
-        return plain.matches("[^\",\\r\\n]*") ? plain : '"' + plain.replace("\"", "\"\"") + '"';
+                                one.action()))
+                        .collect(Collectors.joining());
     }
 }

@@ -4,6 +4,7 @@ import io.yike.contracts.recycling.api.FiguresApi;
 import io.yike.contracts.recycling.model.CityFiguresJson;
 import io.yike.contracts.recycling.model.CollectedStreamJson;
 import io.yike.contracts.recycling.model.WasteStreamJson;
+import io.yike.csv.Csv;
 import io.yike.kit.compute.LongComputation;
 import io.yike.memory.MemoryBudget;
 import io.yike.recycling.figures.Figures.MapRow;
@@ -72,11 +73,10 @@ class FiguresController implements FiguresApi {
         return ResponseEntity.ok(response);
     }
 
-    /// Exports the statistics as CSV. No cell needs quoting, because all are single words or numbers.
     @Override
     public ResponseEntity<String> getFiguresCsv(LocalDate from, LocalDate to) {
         var figures = computeOrThrow(from, to);
-        StringBuilder lines = new StringBuilder("from,to,figure,stream,unit,value\r\n");
+        StringBuilder lines = new StringBuilder(Csv.row("from", "to", "figure", "stream", "unit", "value"));
         figures.grams().forEach((stream, grams) -> line(lines, from, to, "collected", stream, "kg", grams / 1000.0));
         line(lines, from, to, "overflow", "", "h", figures.overflow().toSeconds() / 3600.0);
         line(lines, from, to, "driven", "", "km", figures.kilometres());
@@ -95,8 +95,7 @@ class FiguresController implements FiguresApi {
             String stream,
             String unit,
             double value) {
-        lines.append(String.join(",", from.toString(), to.toString(), figure, stream, unit, Double.toString(value)))
-                .append("\r\n");
+        lines.append(Csv.row(from, to, figure, stream, unit, value));
     }
 
     @Override

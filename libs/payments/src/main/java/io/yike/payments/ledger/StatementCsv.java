@@ -1,21 +1,19 @@
 package io.yike.payments.ledger;
 
+import io.yike.csv.Csv;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 
-/// Formats a statement as CSV, with amounts in major units. No cell holds a user's text, so none needs quoting
-/// or could be read as a formula.
+/// Formats a statement as CSV, with amounts in major units.
 ///
 /// @param codes the columns of amounts; the last two columns, `other` and `net`, cover all codes
 /// @param notes further columns of amounts that are not part of `net`
 public record StatementCsv(List<String> codes, List<String> notes, String currency, ZoneId zone) {
 
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     public StatementCsv {
@@ -36,7 +34,7 @@ public record StatementCsv(List<String> codes, List<String> notes, String curren
         cells.addAll(codes);
         cells.addAll(List.of("other", "net"));
         cells.addAll(notes);
-        return BYTE_ORDER_MARK + row(cells);
+        return Csv.header(cells.toArray(String[]::new));
     }
 
     /// Formats one line.
@@ -44,7 +42,7 @@ public record StatementCsv(List<String> codes, List<String> notes, String curren
     /// @param noteAmounts an amount in minor units for each of `notes`
     public String line(AccountLine line, List<Long> noteAmounts) {
         AccountTotals totals = line.totals();
-        List<String> cells = new ArrayList<>(List.of(
+        List<Object> cells = new ArrayList<>(List.of(
                 line.day().toString(),
                 TIME.format(line.postedAt().atZone(zone)),
                 line.reference(),
@@ -54,15 +52,10 @@ public record StatementCsv(List<String> codes, List<String> notes, String curren
         cells.add(major(totals.net() - totals.amount(codes)));
         cells.add(major(totals.net()));
         noteAmounts.forEach(amount -> cells.add(major(amount)));
-        return row(cells);
+        return Csv.row(cells.toArray());
     }
 
-    private String major(long minor) {
-        int digits = Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
-        return BigDecimal.valueOf(minor, digits).toPlainString();
-    }
-
-    private static String row(List<String> cells) {
-        return String.join(",", cells) + "\r\n";
+    private BigDecimal major(long minor) {
+        return Csv.major(minor, currency);
     }
 }

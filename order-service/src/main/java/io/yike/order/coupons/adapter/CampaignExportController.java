@@ -1,8 +1,8 @@
 package io.yike.order.coupons.adapter;
 
 import io.yike.contracts.order.api.CampaignExportsApi;
+import io.yike.csv.Csv;
 import io.yike.kit.page.Cursor;
-import io.yike.kit.text.Csv;
 import io.yike.order.OrderSettings;
 import io.yike.order.coupons.CampaignReports;
 import io.yike.order.coupons.domain.Campaign;

@@ -6,7 +6,7 @@ import io.yike.contracts.order.model.OrderStateJson;
 import io.yike.contracts.order.model.RoundBagJson;
 import io.yike.contracts.order.model.RoundSheetJson;
 import io.yike.contracts.order.model.RoundSheetLineJson;
-import io.yike.kit.text.Csv;
+import io.yike.csv.Csv;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.rounds.domain.PackingSheet;
 import io.yike.order.rounds.domain.Round;

@@ -2,6 +2,7 @@ package io.yike.store.importing.adapter;
 
 import static io.yike.kit.wire.WireValues.wireValueOrNull;
 
+import io.yike.csv.Csv;
 import io.yike.payments.Money;
 import io.yike.store.importing.reading.LineProblems;
 import io.yike.store.importing.reading.Units;
@@ -13,29 +14,19 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Writes CSV for spreadsheets, in a form that [ItemTable] can import again.
 final class CsvTable {
 
-    /// Without the byte order mark, a spreadsheet shows Chinese names in the wrong encoding.
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-    static final String HEADER = BYTE_ORDER_MARK
-            + "sku,name,price,currency,onHand,countedAt,capability,licence,category,picture,barcode,onSale,"
-            + "weightGrams,volumeMillilitres,cold,unit,secondName,size,keywords,details,secondDetails,taxRate,"
-            + "uncounted\r\n";
-
-    private static final String FORMULAS = "=+-@";
-
-    /// Matches barcodes and SKUs that a spreadsheet would damage by reading them as numbers.
-    private static final Pattern CODE = Pattern.compile("0[0-9]+|[0-9]{12,}");
+    static final String HEADER =
+            Csv.header(("sku,name,price,currency,onHand,countedAt,capability,licence,category,picture,barcode,onSale,"
+                            + "weightGrams,volumeMillilitres,cold,unit,secondName,size,keywords,details,secondDetails,"
+                            + "taxRate,uncounted")
+                    .split(",", -1));
 
     /// How far an export backdates its stock counts, because a more recent sale may not be committed yet.
     private static final Duration SETTLING_TIME = Duration.ofMinutes(1);
@@ -63,7 +54,7 @@ final class CsvTable {
                 unit = Weight.GRAMS_PER_KG;
             }
         }
-        return line(
+        return Csv.row(
                 item.sku(),
                 description.name(),
                 Long.toString(price),
@@ -103,35 +94,13 @@ final class CsvTable {
 
     /// Returns the header of the export of rejected lines.
     static String errorHeading(List<String> heading, Locale language) {
-        return BYTE_ORDER_MARK + errorLine(heading, LineProblems.heading(language));
+        return Csv.header(Stream.concat(heading.stream(), Stream.of(LineProblems.heading(language)))
+                .toArray(String[]::new));
     }
 
-    /// Formats a rejected line with its problem in the last column. Barcodes are quoted so that a spreadsheet keeps
-    /// them intact.
+    /// Formats a rejected line with its problem in the last column.
     static String errorLine(List<String> cells, String problem) {
-        return Stream.concat(cells.stream().map(CsvTable::codeSafeCell), Stream.of(cell(problem)))
-                .collect(Collectors.joining(",", "", "\r\n"));
-    }
-
-    private static String codeSafeCell(String text) {
-        return CODE.matcher(text).matches() ? "\"=\"\"" + text + "\"\"\"" : cell(text);
-    }
-
-    private static String line(@Nullable String... cells) {
-        return Arrays.stream(cells).map(CsvTable::cell).collect(Collectors.joining(",", "", "\r\n"));
-    }
-
-    /// Escapes a cell, and puts an apostrophe before text that a spreadsheet would run as a formula.
-    private static String cell(@Nullable String text) {
-        if (text == null) {
-            return "";
-        }
-        String safe = isFormula(text) ? "'" + text : text;
-        boolean isPlain = safe.chars().noneMatch(character -> ",\"\r\n".indexOf(character) >= 0);
-        return isPlain ? safe : "\"" + safe.replace("\"", "\"\"") + "\"";
-    }
-
-    private static boolean isFormula(String text) {
-        return !text.isEmpty() && FORMULAS.indexOf(text.charAt(0)) >= 0;
+        return Csv.row(Stream.concat(cells.stream().map(Csv::verbatim), Stream.of(problem))
+                .toArray());
     }
 }

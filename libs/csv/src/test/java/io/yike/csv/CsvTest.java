@@ -1,4 +1,4 @@
-package io.yike.kit.text;
+package io.yike.csv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,12 @@ class CsvTest {
     void quotesCellsThatASpreadsheetWouldMisread() {
         assertThat(Csv.header("a", "b,c", "say \"x\"")).isEqualTo("\uFEFFa,\"b,c\",\"say \"\"x\"\"\"\r\n");
         assertThat(Csv.row("=1+1", null, "-2", -2)).isEqualTo("'=1+1,,'-2,-2\r\n");
+    }
+
+    @Test
+    void keepsBarcodesFromBecomingNumbers() {
+        assertThat(Csv.row(Csv.verbatim("0692"), Csv.verbatim("692"), Csv.verbatim("=1")))
+                .isEqualTo("\"=\"\"0692\"\"\",692,'=1\r\n");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.yike.kit.text;
+package io.yike.csv;
 
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -18,6 +18,11 @@ public final class Csv {
     private static final Pattern FORMULA_START =
             Pattern.compile("^(?=[=+\\-@\\t\\r])|(?<=[;\\t\\r\\n])(?=[ \"]*[=+\\-@])");
 
+    /// Matches barcodes and item numbers that a spreadsheet would damage by reading them as numbers.
+    private static final Pattern CODE = Pattern.compile("0[0-9]+|[0-9]{12,}");
+
+    private record Code(String digits) {}
+
     private Csv() {}
 
     /// Returns the first row of a file.
@@ -31,6 +36,11 @@ public final class Csv {
         return Arrays.stream(cells).map(Csv::cell).collect(Collectors.joining(",", "", "\r\n"));
     }
 
+    /// Returns a cell that a spreadsheet keeps as it is, even if it is a barcode or has leading zeros.
+    public static Object verbatim(String text) {
+        return CODE.matcher(text).matches() ? new Code(text) : text;
+    }
+
     /// Converts minor units to major units.
     public static BigDecimal major(long amount, String currency) {
         return BigDecimal.valueOf(
@@ -38,9 +48,12 @@ public final class Csv {
     }
 
     private static String cell(@Nullable Object value) {
-        String text = value == null ? "" : value.toString();
-        String safe =
-                value instanceof Number ? text : FORMULA_START.matcher(text).replaceAll("'");
+        String safe = switch (value) {
+            case null -> "";
+            case Number number -> number.toString();
+            case Code(String digits) -> "=\"" + digits + "\"";
+            default -> FORMULA_START.matcher(value.toString()).replaceAll("'");
+        };
         boolean isPlain = safe.chars().noneMatch(character -> ",\"\r\n".indexOf(character) >= 0);
         return isPlain ? safe : "\"" + safe.replace("\"", "\"\"") + "\"";
     }
