@@ -1,29 +1,45 @@
 package io.yike.booking.calendars;
 
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import net.fortuna.ical4j.data.FoldingWriter;
+import net.fortuna.ical4j.model.ComponentList;
+import net.fortuna.ical4j.model.Property;
+import net.fortuna.ical4j.model.PropertyList;
+import net.fortuna.ical4j.model.component.CalendarComponent;
+import net.fortuna.ical4j.model.component.Observance;
+import net.fortuna.ical4j.model.component.Standard;
+import net.fortuna.ical4j.model.component.VEvent;
+import net.fortuna.ical4j.model.component.VTimeZone;
+import net.fortuna.ical4j.model.property.DtEnd;
+import net.fortuna.ical4j.model.property.DtStamp;
+import net.fortuna.ical4j.model.property.DtStart;
+import net.fortuna.ical4j.model.property.Location;
+import net.fortuna.ical4j.model.property.ProdId;
+import net.fortuna.ical4j.model.property.Sequence;
+import net.fortuna.ical4j.model.property.Summary;
+import net.fortuna.ical4j.model.property.TzId;
+import net.fortuna.ical4j.model.property.TzOffsetFrom;
+import net.fortuna.ical4j.model.property.TzOffsetTo;
+import net.fortuna.ical4j.model.property.Uid;
+import net.fortuna.ical4j.model.property.XProperty;
+import net.fortuna.ical4j.model.property.immutable.ImmutableCalScale;
+import net.fortuna.ical4j.model.property.immutable.ImmutableStatus;
+import net.fortuna.ical4j.model.property.immutable.ImmutableVersion;
 import org.jspecify.annotations.Nullable;
 
 /// An iCalendar file (RFC 5545). The standard requires at least one component, so the file always has a time zone,
 /// even without bookings.
 record Calendar(String name, List<Entry> entries) {
-
-    private static final DateTimeFormatter UTC =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final int MAX_LINE_OCTETS = 75;
-    private static final List<String> UTC_ZONE = List.of(
-            "BEGIN:VTIMEZONE",
-            "TZID:Etc/UTC",
-            "BEGIN:STANDARD",
-            "DTSTART:19700101T000000",
-            "TZOFFSETFROM:+0000",
-            "TZOFFSETTO:+0000",
-            "END:STANDARD",
-            "END:VTIMEZONE");
 
     public Calendar {
         entries = List.copyOf(entries);
@@ -46,55 +62,58 @@ record Calendar(String name, List<Entry> entries) {
 
     /// Renders the calendar with CRLF line endings. The same entries always give the same text.
     public String text() {
-        StringBuilder text = new StringBuilder();
-        appendLine(text, "BEGIN:VCALENDAR");
-        appendLine(text, "VERSION:2.0");
-        appendLine(text, "PRODID:-//Yike//booking-service//EN");
-        appendLine(text, "CALSCALE:GREGORIAN");
-        appendLine(text, "X-WR-CALNAME:" + escaped(name));
-        UTC_ZONE.forEach(content -> appendLine(text, content));
-        for (Entry entry : entries) {
-            appendLine(text, "BEGIN:VEVENT");
-            appendLine(text, "UID:" + entry.bookingId() + "@yike");
-            appendLine(text, "DTSTAMP:" + UTC.format(entry.changedAt()));
-            appendLine(text, "DTSTART:" + UTC.format(entry.start()));
-            appendLine(text, "DTEND:" + UTC.format(entry.end()));
-            appendLine(text, "SEQUENCE:" + entry.version());
-            appendLine(text, "SUMMARY:" + escaped(entry.summary()));
-            String location = entry.location();
-            if (location != null) {
-                appendLine(text, "LOCATION:" + escaped(location));
-            }
-            appendLine(text, "STATUS:" + (entry.isConfirmed() ? "CONFIRMED" : "TENTATIVE"));
-            appendLine(text, "END:VEVENT");
+        List<CalendarComponent> components = new ArrayList<>(List.of(utcZone()));
+        entries.forEach(entry -> components.add(event(entry)));
+        PropertyList properties = new PropertyList(List.of(
+                ImmutableVersion.VERSION_2_0,
+                new ProdId("-//Yike//booking-service//EN"),
+                ImmutableCalScale.GREGORIAN,
+                new XProperty("X-WR-CALNAME", withLineFeeds(name))));
+        return new net.fortuna.ical4j.model.Calendar(properties, new ComponentList<>(components))
+                .toString()
+                .lines()
+                .map(Calendar::folded)
+                .collect(Collectors.joining("\r\n", "", "\r\n"));
+    }
+
+    /// The standard limits a line to 75 bytes. ical4j counts characters, and a Chinese one has three bytes.
+    private static String folded(String line) {
+        boolean isAscii = line.chars().allMatch(letter -> letter < 0x80);
+        StringWriter text = new StringWriter();
+        try (Writer folding = new FoldingWriter(text, FoldingWriter.MAX_FOLD_LENGTH / (isAscii ? 1 : 3))) {
+            folding.write(line);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
-        appendLine(text, "END:VCALENDAR");
         return text.toString();
     }
 
-    /// Escapes a text value as RFC 5545, section 3.3.11, requires.
-    private static String escaped(String text) {
-        return text.replace("\\", "\\\\")
-                .replace(";", "\\;")
-                .replace(",", "\\,")
-                .replace("\r\n", "\\n")
-                .replace("\n", "\\n")
-                .replace("\r", "\\n");
+    private static VTimeZone utcZone() {
+        Observance standard = new Standard(new PropertyList(List.of(
+                new DtStart<>(LocalDate.EPOCH.atStartOfDay()),
+                new TzOffsetFrom(ZoneOffset.UTC),
+                new TzOffsetTo(ZoneOffset.UTC))));
+        return new VTimeZone(new PropertyList(List.of(new TzId("Etc/UTC"))), new ComponentList<>(List.of(standard)));
     }
 
-    /// Appends a line, folded at 75 octets and never inside a character (RFC 5545, section 3.1).
-    private static void appendLine(StringBuilder text, String content) {
-        int octets = 0;
-        for (int at = 0; at < content.length(); at = content.offsetByCodePoints(at, 1)) {
-            String character = Character.toString(content.codePointAt(at));
-            int length = character.getBytes(StandardCharsets.UTF_8).length;
-            if (octets + length > MAX_LINE_OCTETS) {
-                text.append("\r\n ");
-                octets = 1;
-            }
-            text.append(character);
-            octets += length;
+    private static VEvent event(Entry entry) {
+        List<Property> properties = new ArrayList<>(List.of(
+                new Uid(entry.bookingId() + "@yike"),
+                new DtStamp(entry.changedAt()),
+                new DtStart<>(entry.start()),
+                new DtEnd<>(entry.end()),
+                new Sequence(Math.toIntExact(entry.version())),
+                new Summary(withLineFeeds(entry.summary()))));
+        String location = entry.location();
+        if (location != null) {
+            properties.add(new Location(withLineFeeds(location)));
         }
-        text.append("\r\n");
+        properties.add(entry.isConfirmed() ? ImmutableStatus.VEVENT_CONFIRMED : ImmutableStatus.VEVENT_TENTATIVE);
+        return new VEvent(new PropertyList(properties));
+    }
+
+    /// ical4j does not escape a carriage return without a line feed.
+    private static String withLineFeeds(String text) {
+        return text.replaceAll("\r\n?", "\n");
     }
 }

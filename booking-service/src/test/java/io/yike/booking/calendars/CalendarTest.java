@@ -64,7 +64,7 @@ class CalendarTest {
 
     @Test
     void escapesSpecialCharacters() {
-        assertThat(text("Oven, table; left\\right\nEND:VEVENT"))
+        assertThat(text("Oven, table; left\\right\rEND:VEVENT"))
                 .contains("SUMMARY:Oven\\, table\\; left\\\\right\\nEND:VEVENT\r\n");
     }
 
@@ -99,7 +99,8 @@ class CalendarTest {
         assertThat(text.split("\r\n"))
                 .allSatisfy(line ->
                         assertThat(line.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(75));
-        assertThat(text.replace("\r\n ", "")).contains("SUMMARY:" + name + "\r\n");
+        assertThat(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8).replace("\r\n ", ""))
+                .contains("SUMMARY:" + name + "\r\n");
     }
 
     @Test

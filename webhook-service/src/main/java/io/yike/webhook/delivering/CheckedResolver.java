@@ -1,6 +1,6 @@
 package io.yike.webhook.delivering;
 
-import io.yike.webhook.subscribing.domain.AddressRules;
+import io.yike.webhook.subscribing.AddressRules;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

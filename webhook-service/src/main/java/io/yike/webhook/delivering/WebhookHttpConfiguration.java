@@ -1,7 +1,7 @@
 package io.yike.webhook.delivering;
 
 import io.yike.webhook.WebhookSettings;
-import io.yike.webhook.subscribing.domain.AddressRules;
+import io.yike.webhook.subscribing.AddressRules;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package io.yike.webhook.subscribing;
 
 import io.yike.webhook.WebhookSettings;
-import io.yike.webhook.subscribing.domain.AddressRules;
 import io.yike.webhook.subscribing.domain.EndpointUrl;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,6 +16,6 @@ class TargetRules {
 
     @Bean
     EndpointUrl.Rules urlRules(WebhookSettings settings, AddressRules addresses) {
-        return new EndpointUrl.Rules(settings.targets().http(), addresses);
+        return new EndpointUrl.Rules(settings.targets().http(), addresses::allow);
     }
 }

@@ -18,7 +18,7 @@ import io.yike.webhook.WebhookSettings;
 import io.yike.webhook.delivering.SignMessage.Message;
 import io.yike.webhook.delivering.domain.CallResult;
 import io.yike.webhook.delivering.domain.CallResult.CallOutcome;
-import io.yike.webhook.subscribing.domain.AddressRules;
+import io.yike.webhook.subscribing.AddressRules;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

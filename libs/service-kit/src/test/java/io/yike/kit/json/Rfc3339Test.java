@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
-import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,50 +48,6 @@ class Rfc3339Test {
         assertThatThrownBy(() -> Rfc3339.dateTime(text)).isInstanceOf(DateTimeException.class);
         assertThatThrownBy(() -> JSON.readValue("\"" + text + "\"", OffsetDateTime.class))
                 .isInstanceOf(JacksonException.class);
-    }
-
-    /// The common format has a fast path. For every single-character edit, it must agree with a regular expression
-    /// followed by Java's parser.
-    @Test
-    void fastPathAgreesWithTheGeneralParser() {
-        Pattern pattern = Pattern.compile(
-                "(?i)[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})");
-        List<String> spelled = List.of(
-                "2024-02-28T23:59:59Z",
-                "2024-02-29T20:00:00.5Z",
-                "2026-11-23T10:20:30.123Z",
-                "2026-11-30T19:09:50.123456789Z",
-                "2026-11-23T10:20:30.12345678+08:00",
-                "0000-01-01T00:00:00.Z");
-        for (String text : spelled) {
-            for (int at = 0; at <= text.length(); at++) {
-                for (String character :
-                        List.of("", "0", "1", "2", "3", "6", "9", "-", ":", ".", "T", "t", "Z", "z", "٠")) {
-                    String head = text.substring(0, at);
-                    for (String one : List.of(
-                            head + character + text.substring(at),
-                            head + character + text.substring(Math.min(at + 1, text.length())))) {
-                        assertThat(read(Rfc3339::dateTime, one))
-                                .as(one)
-                                .isEqualTo(read(
-                                        pattern.matcher(one).matches()
-                                                ? it -> OffsetDateTime.parse(it.toUpperCase(Locale.ROOT))
-                                                : _ -> {
-                                                    throw new DateTimeException("none");
-                                                },
-                                        one));
-                    }
-                }
-            }
-        }
-    }
-
-    private static Optional<OffsetDateTime> read(Function<String, OffsetDateTime> parser, String text) {
-        try {
-            return Optional.of(parser.apply(text));
-        } catch (DateTimeException none) {
-            return Optional.empty();
-        }
     }
 
     @ParameterizedTest

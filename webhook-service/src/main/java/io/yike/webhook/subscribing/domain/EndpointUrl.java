@@ -7,6 +7,7 @@ import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// An endpoint's URL. It has only scheme, host, port, path and query, in a form that all parsers read alike. The host's
@@ -41,7 +42,8 @@ public record EndpointUrl(URI uri) {
     /// The configured limits on endpoint URLs.
     ///
     /// @param http whether plain HTTP is allowed
-    public record Rules(boolean http, AddressRules addresses) {}
+    /// @param isAllowed whether an address may be called
+    public record Rules(boolean http, Predicate<InetAddress> isAllowed) {}
 
     /// Restores a stored URL without validating it again.
     public static EndpointUrl ofStored(String text) {
@@ -99,7 +101,7 @@ public record EndpointUrl(URI uri) {
                     ? findAddressFault(host, rules)
                     : Optional.of(UrlFault.URL_HOST_NOT_ALLOWED);
         }
-        return lastLabel.equals("localhost") && !rules.addresses().allowsLoopback()
+        return lastLabel.equals("localhost") && !rules.isAllowed().test(InetAddress.ofLiteral("127.0.0.1"))
                 ? Optional.of(UrlFault.URL_HOST_NOT_ALLOWED)
                 : Optional.empty();
     }
@@ -109,7 +111,7 @@ public record EndpointUrl(URI uri) {
             return Optional.of(UrlFault.URL_HOST_NOT_ALLOWED);
         }
         try {
-            return rules.addresses().allow(InetAddress.ofLiteral(literal))
+            return rules.isAllowed().test(InetAddress.ofLiteral(literal))
                     ? Optional.empty()
                     : Optional.of(UrlFault.URL_ADDRESS_NOT_ALLOWED);
         } catch (IllegalArgumentException invalid) {

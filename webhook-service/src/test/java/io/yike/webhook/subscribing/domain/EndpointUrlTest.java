@@ -2,6 +2,7 @@ package io.yike.webhook.subscribing.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.webhook.subscribing.AddressRules;
 import io.yike.webhook.subscribing.domain.EndpointUrl.Parsed;
 import io.yike.webhook.subscribing.domain.EndpointUrl.Rules;
 import io.yike.webhook.subscribing.domain.EndpointUrl.UrlFault;
@@ -13,8 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EndpointUrlTest {
 
-    private static final Rules STRICT = new Rules(false, new AddressRules(List.of()));
-    private static final Rules LOCAL = new Rules(true, new AddressRules(List.of("127.0.0.0/8")));
+    private static final Rules STRICT = new Rules(false, new AddressRules(List.of())::allow);
+    private static final Rules LOCAL = new Rules(true, new AddressRules(List.of("127.0.0.0/8"))::allow);
 
     @ParameterizedTest
     @ValueSource(

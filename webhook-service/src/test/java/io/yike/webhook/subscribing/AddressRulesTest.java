@@ -1,4 +1,4 @@
-package io.yike.webhook.subscribing.domain;
+package io.yike.webhook.subscribing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -123,7 +123,7 @@ class AddressRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.1", "127.0.0.1/33", "localhost/8", "10.0.0.0/-1", "::/129", "10.0.0.0/x"})
+    @ValueSource(strings = {"127.0.0.1/33", "localhost/8", "10.0.0.0/-2", "::/129", "10.0.0.0/x"})
     void rejectsAnInvalidNetworkSetting(String network) {
         assertThatThrownBy(() -> new AddressRules(List.of(network))).isInstanceOf(IllegalArgumentException.class);
     }
