@@ -1,4 +1,5 @@
 /// The data of the circle pages, and a resident's wishes, votes and reports.
+import { distance } from '../shared/distance.js';
 import { requestJson, requestWithRetry, logIn } from '../shared/api.js';
 import { runAction } from '../shared/forms.js';
 import { fetchAll, pageOf } from '../shared/lists.js';
@@ -62,10 +63,7 @@ export const reachOf = circle => circle.minutes * METRES_PER_MINUTE;
  * @param {Circle} circle
  * @param {Point} point
  */
-export const isWithin = (circle, point) =>
-  111_195 *
-    Math.hypot(point.lat - circle.point.lat, (point.lng - circle.point.lng) * Math.cos(circle.point.lat / 57.3)) <=
-  reachOf(circle);
+export const isWithin = (circle, point) => distance(circle.point, point) <= reachOf(circle);
 
 /**
  * Runs an action that needs a resident's login. A visitor logs in first and returns here.

@@ -1,5 +1,6 @@
 /// Names a point after the estate or street that the city's map has there.
-import { metres, snapToStreet } from '../shared/map/street-route.js';
+import { distance as metres } from '../shared/distance.js';
+import { snapToStreet } from '../shared/map/street-route.js';
 import { PATHS, loadTile, tilesOf } from '../shared/map/streets.js';
 
 /** @typedef {import('../shared/map/map.js').Point} Point */

@@ -1,4 +1,5 @@
 /// The map with the courier, from the assignment to the hand-over, or with the store for a pickup order.
+import { distance } from '../../shared/distance.js';
 import { ApiError, requestJson } from '../../shared/api.js';
 import { loading, redraw, html, nothing } from '../../shared/render.js';
 import { onWake } from '../../shared/wake.js';
@@ -47,10 +48,7 @@ const hasCarrier = order => isRiding(order) || ['assigned', 'at_pickup'].include
  * @param {Point} from
  * @param {Point} to
  */
-const roundedMetres = (from, to) =>
-  Math.round(
-    Math.hypot((from.lat - to.lat) * 111_195, (from.lng - to.lng) * 111_195 * Math.cos((to.lat * Math.PI) / 180)) / 50,
-  ) * 50;
+const roundedMetres = (from, to) => Math.round(distance(to, from) / 50) * 50;
 
 /** @param {string} id */
 async function pollPosition(id) {

@@ -1,4 +1,5 @@
 /// The shortest route along the city's streets, computed on the device from the tiles around the trip.
+import { distance as metres, METRES_PER_DEGREE } from '../distance.js';
 import { PATHS, STREETS, streetsOf, tilesOf } from './streets.js';
 
 /** @typedef {import('./map.js').Point} Point */
@@ -15,13 +16,6 @@ const MAX_TILES = 16;
 /** The minimum size of a connected street network. A smaller one is an isolated path, such as in a yard. */
 const MIN_NODES = 50;
 const MAX_CACHED_NETWORKS = 3;
-
-/**
- * @param {Point} one
- * @param {Point} other
- */
-export const metres = (one, other) =>
-  Math.hypot((one.lat - other.lat) * 111_195, (one.lng - other.lng) * 111_195 * Math.cos((one.lat * Math.PI) / 180));
 
 /**
  * @param {Node} one
@@ -87,7 +81,7 @@ const networks = new Map();
  * @param {number} margin
  */
 export async function networkAround(from, to, margin) {
-  const north = margin / 111_195;
+  const north = margin / METRES_PER_DEGREE;
   const east = north / Math.cos((from.lat * Math.PI) / 180);
   const box = {
     south: Math.min(from.lat, to.lat) - north,

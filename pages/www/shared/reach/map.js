@@ -1,4 +1,5 @@
 /// A map around one place, with the areas within a 5, 10 and 15 minute walk. Without street data it has no areas.
+import { METRES_PER_DEGREE } from '../distance.js';
 import { lazyView } from '../lazy.js';
 import { redraw, html } from '../render.js';
 import { commonTexts } from '../i18n.js';
@@ -10,7 +11,6 @@ import { commonTexts } from '../i18n.js';
 const RING_MINUTES = [5, 10, 15];
 /** The walks are searched this far, in metres: 15 minutes at a brisk pace. */
 const FARTHEST = 1300;
-const METRES_PER_DEGREE = 111_195;
 
 const mapModule = lazyView(
   () => import('../map/map.js'),

@@ -1,5 +1,6 @@
 /// The areas within a walk from one place along the city's streets, computed on the device.
-import { metres, networkAround, snapToStreet } from '../map/street-route.js';
+import { distance as metres } from '../distance.js';
+import { networkAround, snapToStreet } from '../map/street-route.js';
 
 /** @typedef {import('../map/map.js').Point} Point */
 /** @typedef {import('../map/street-route.js').Node} Node */

@@ -1,4 +1,5 @@
 /// A store's delivery area: a radius, or a polygon whose corners are tapped on the map.
+import { METRES_PER_DEGREE } from '../../shared/distance.js';
 import { ApiError } from '../../shared/api.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { redraw, html, live, nothing, showToast } from '../../shared/render.js';
@@ -9,7 +10,6 @@ import { texts } from './texts.js';
 /** @typedef {import('../../shared/map/map.js').Point} Point */
 /** @typedef {import('./cards.js').Editor} Editor */
 
-const METRES_PER_DEGREE = 111_195;
 const DEFAULT_RADIUS = 3000;
 /** The API's limits for the radius in metres and for the number of corners. */
 const RADIUS = { least: 50, most: 20_000 };

@@ -1,4 +1,5 @@
 /// How a delivery is handed over: in person, left at the door, or put into a locker nearby.
+import { distance } from '../../../shared/distance.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { cachedFullList } from '../../shared/cache.js';
 import { canPayOnline } from '../../shared/wallet.js';
@@ -26,10 +27,7 @@ function lockers() {
     .map(({ facilityId, name, location: at }) => ({
       facilityId,
       name,
-      metres: Math.hypot(
-        (at.lat - point.lat) * 111_195,
-        (at.lng - point.lng) * 111_195 * Math.cos((point.lat * Math.PI) / 180),
-      ),
+      metres: distance(point, at),
     }))
     .filter(({ metres }) => metres < MAX_LOCKER_METRES)
     .sort((one, other) => one.metres - other.metres)

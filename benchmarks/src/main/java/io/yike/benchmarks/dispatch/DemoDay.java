@@ -7,6 +7,7 @@ import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.Item;
 import io.yike.demo.city.district.SeededRandom;
 import io.yike.demo.city.district.Shop;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,8 +19,6 @@ import java.util.Optional;
 /// Generates a problem instance from the demo city's shops, couriers and households, in simulated time. Each order goes
 /// to the shop that could deliver it soonest and is below its load cap.
 final class DemoDay {
-
-    private static final double METRES_PER_DEGREE = 111_195;
 
     /// A speed of 5.5 m/s on streets that are 1.3 times as long as the straight line.
     private static final double METRES_PER_MINUTE = 5.5 * 60 / 1.3;
@@ -106,8 +105,8 @@ final class DemoDay {
         Coordinate centre = district.streets().centre();
         return new Place(
                 (point.longitude() - centre.longitude())
-                        * METRES_PER_DEGREE
+                        * Earth.METRES_PER_DEGREE
                         * Math.cos(Math.toRadians(centre.latitude())),
-                (point.latitude() - centre.latitude()) * METRES_PER_DEGREE);
+                (point.latitude() - centre.latitude()) * Earth.METRES_PER_DEGREE);
     }
 }

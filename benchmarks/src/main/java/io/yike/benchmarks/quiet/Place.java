@@ -1,5 +1,6 @@
 package io.yike.benchmarks.quiet;
 
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;
 import io.yike.travel.StraightLineTravelTimes;
@@ -13,7 +14,7 @@ record Place(double east, double north) {
     static final Place CENTRE = new Place(0, 0);
 
     private static final Coordinate ORIGIN = new Coordinate(31.2304, 121.4737);
-    private static final double METRES_PER_LATITUDE = 111_195.0 * DayClock.FACTOR;
+    private static final double METRES_PER_LATITUDE = Earth.METRES_PER_DEGREE * DayClock.FACTOR;
     private static final double METRES_PER_LONGITUDE =
             METRES_PER_LATITUDE * Math.cos(Math.toRadians(ORIGIN.latitude()));
 

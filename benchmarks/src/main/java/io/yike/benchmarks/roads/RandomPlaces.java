@@ -1,5 +1,6 @@
 package io.yike.benchmarks.roads;
 
+import io.yike.osm.Earth;
 import io.yike.osm.ExtractSummary;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;
@@ -13,7 +14,6 @@ import java.util.stream.Stream;
 record RandomPlaces(StreetMap map, ExtractSummary area, Random random) {
 
     private static final double NEAR_STREET_METRES = 50;
-    private static final double METRES_PER_DEGREE = 111_195;
     private static final int MAX_DRAWS = 100_000;
 
     Coordinate next() {
@@ -29,7 +29,7 @@ record RandomPlaces(StreetMap map, ExtractSummary area, Random random) {
     /// Draws a random place whose straight-line distance from `other` is within the limits.
     Coordinate near(Coordinate other, double leastMetres, double mostMetres) {
         return draw(() -> {
-            double degrees = random.nextDouble(leastMetres, mostMetres) / METRES_PER_DEGREE;
+            double degrees = random.nextDouble(leastMetres, mostMetres) / Earth.METRES_PER_DEGREE;
             double angle = random.nextDouble(2 * Math.PI);
             return new Coordinate(
                     other.latitude() + degrees * Math.sin(angle),

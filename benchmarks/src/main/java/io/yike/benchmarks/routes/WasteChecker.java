@@ -1,5 +1,6 @@
 package io.yike.benchmarks.routes;
 
+import io.yike.osm.Earth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +121,6 @@ final class WasteChecker {
         double phi2 = Math.toRadians(to[0]);
         double lambda = Math.toRadians(to[1] - from[1]);
         double cosine = Math.sin(phi1) * Math.sin(phi2) + Math.cos(phi1) * Math.cos(phi2) * Math.cos(lambda);
-        return 1.3 * 6_371_008.8 * Math.acos(Math.clamp(cosine, -1, 1));
+        return 1.3 * Earth.RADIUS_METRES * Math.acos(Math.clamp(cosine, -1, 1));
     }
 }

@@ -1,6 +1,7 @@
 package io.yike.benchmarks.routes;
 
 import io.yike.benchmarks.InvalidInputException;
+import io.yike.osm.Earth;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,7 +133,7 @@ record WasteCity(int sites, List<Visit> visits, int depots, int plants, int[][] 
                 + Math.cos(phi1)
                         * Math.cos(phi2)
                         * Math.pow(Math.sin(Math.toRadians(to.longitude - from.longitude) / 2), 2);
-        return 2 * 6_371_008.8 * Math.asin(Math.sqrt(a));
+        return 2 * Earth.RADIUS_METRES * Math.asin(Math.sqrt(a));
     }
 
     int depot(int number) {

@@ -2,6 +2,7 @@ package io.yike.benchmarks.sites;
 
 import io.yike.benchmarks.InvalidInputException;
 import io.yike.city.siting.Catchment;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ record District(List<Coordinate> points, List<Long> residents) {
         return Arrays.stream(sites)
                 .mapToObj(site -> {
                     Coordinate from = points.get(site);
-                    double north = 1.01 * Math.toDegrees(metres / 6_371_008.8);
+                    double north = 1.01 * Math.toDegrees(metres / Earth.RADIUS_METRES);
                     int[] near = IntStream.range(0, points.size())
                             .filter(point -> Math.abs(points.get(point).latitude() - from.latitude()) <= north)
                             .filter(point -> point == site || distance.metres(from, points.get(point)) <= metres)

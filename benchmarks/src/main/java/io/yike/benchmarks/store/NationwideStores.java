@@ -2,6 +2,7 @@ package io.yike.benchmarks.store;
 
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
+import io.yike.osm.Earth;
 import io.yike.payments.Money;
 import io.yike.store.ranking.CourierArrivals;
 import io.yike.store.ranking.IndexedStore;
@@ -48,7 +49,6 @@ record NationwideStores(int stores, int cities, long seed) implements CourierArr
     static final double LONGEST_REACH_METRES = 3_000;
     static final Instant NOW = Instant.parse("2026-11-23T04:00:00Z");
 
-    private static final double METRES_PER_DEGREE = 111_195;
     private static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
     private static final double DENSE_METRES = 4_500;
     private static final double SOUTH = 22;
@@ -234,8 +234,12 @@ record NationwideStores(int stores, int cities, long seed) implements CourierArr
         double south = SOUTH + row * CITY_SPACING_DEGREES;
         double west = WEST + city % CITIES_IN_A_ROW * CITY_SPACING_DEGREES;
         return new Coordinate(
-                south + random.nextGaussian() * DENSE_METRES / METRES_PER_DEGREE,
-                west + random.nextGaussian() * DENSE_METRES / METRES_PER_DEGREE / Math.cos(Math.toRadians(south)));
+                south + random.nextGaussian() * DENSE_METRES / Earth.METRES_PER_DEGREE,
+                west
+                        + random.nextGaussian()
+                                * DENSE_METRES
+                                / Earth.METRES_PER_DEGREE
+                                / Math.cos(Math.toRadians(south)));
     }
 
     /// SplitMix64: a deterministic pseudo-random number for the arguments.

@@ -5,6 +5,7 @@ import com.google.common.geometry.S2ClosestPointQuery;
 import com.google.common.geometry.S2LatLng;
 import com.google.common.geometry.S2Point;
 import com.google.common.geometry.S2PointIndex;
+import io.yike.osm.Earth;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.RankingRequest;
 import io.yike.travel.Coordinate;
@@ -12,8 +13,6 @@ import java.util.List;
 
 /// A baseline that uses the nearest-point search of Google's S2 library.
 final class S2Nearest extends NearestFirst {
-
-    private static final double EARTH_RADIUS_METRES = 6_371_008.8;
 
     private final S2ClosestPointQuery<Integer> query;
 
@@ -24,7 +23,7 @@ final class S2Nearest extends NearestFirst {
             index.add(point(outlets.get(i).store().profile().point()), i);
         }
         this.query = new S2ClosestPointQuery<>(index);
-        query.setMaxDistance(S1Angle.radians(NationwideStores.LONGEST_REACH_METRES / EARTH_RADIUS_METRES));
+        query.setMaxDistance(S1Angle.radians(NationwideStores.LONGEST_REACH_METRES / Earth.RADIUS_METRES));
     }
 
     @Override

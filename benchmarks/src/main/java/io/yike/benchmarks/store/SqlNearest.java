@@ -1,6 +1,7 @@
 package io.yike.benchmarks.store;
 
 import io.yike.engines.TemporaryPostgres;
+import io.yike.osm.Earth;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.RankingRequest;
 import io.yike.store.registering.domain.Availability;
@@ -21,8 +22,6 @@ import org.postgresql.PGConnection;
 /// A baseline that uses PostgreSQL. A GiST index finds the nearest stores, and each row holds the store's availability
 /// and stock.
 final class SqlNearest extends NearestFirst {
-
-    private static final double METRES_PER_DEGREE = 111_195;
 
     private static final String QUERY = """
             SELECT number FROM store
@@ -58,7 +57,7 @@ final class SqlNearest extends NearestFirst {
         Integer[] articles =
                 request.needs().keySet().stream().map(NationwideStores::number).toArray(Integer[]::new);
         double x = place.longitude() * longitudeScale(place);
-        double reach = NationwideStores.LONGEST_REACH_METRES / METRES_PER_DEGREE * 1.001;
+        double reach = NationwideStores.LONGEST_REACH_METRES / Earth.METRES_PER_DEGREE * 1.001;
         query.setDouble(1, x - reach);
         query.setDouble(2, place.latitude() - reach);
         query.setDouble(3, x + reach);

@@ -1,6 +1,7 @@
 package io.yike.benchmarks.store;
 
 import io.yike.kit.time.Opening;
+import io.yike.osm.Earth;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.Need;
 import io.yike.store.ranking.Ranking;
@@ -32,7 +33,6 @@ import org.postgresql.PGConnection;
 final class SqlRanking implements AutoCloseable {
 
     private static final double LONGEST_REACH_METRES = 3_000;
-    private static final double METRES_PER_DEGREE = 111_195;
 
     private static final String SCHEMA = """
             CREATE TABLE store (
@@ -50,7 +50,7 @@ final class SqlRanking implements AutoCloseable {
             asked (lat, lng, at) AS (SELECT CAST(? AS float8), CAST(? AS float8), CAST(? AS timestamptz)),
             around AS (
                 SELECT store.*,
-                       2 * 6371008.8 * asin(sqrt(
+                       2 * %s * asin(sqrt(
                            sin(radians(latitude - lat) / 2) ^ 2
                            + cos(radians(lat)) * cos(radians(latitude)) * sin(radians(longitude - lng) / 2) ^ 2)) AS metres,
                        greatest(preparation, 60 + mod(CAST(floor(latitude * 90) * 31 + floor(longitude * 90) AS bigint) * 97,
@@ -72,7 +72,7 @@ final class SqlRanking implements AutoCloseable {
                          OR (item.licence IS NOT NULL AND item.licence <> ALL (licences)))
              ORDER BY promise, round(metres), id
              LIMIT
-            """;
+            """.formatted(Earth.RADIUS_METRES);
 
     private static final String FUNCTIONS = """
             CREATE FUNCTION minute(at timestamptz) RETURNS integer LANGUAGE sql STABLE RETURN
@@ -123,7 +123,7 @@ final class SqlRanking implements AutoCloseable {
     /// Returns the eligible stores, best first.
     List<UUID> rank(RankingRequest request) throws SQLException {
         Coordinate place = request.destination();
-        double north = LONGEST_REACH_METRES / METRES_PER_DEGREE * 1.001;
+        double north = LONGEST_REACH_METRES / Earth.METRES_PER_DEGREE * 1.001;
         double east = north / Math.cos(Math.toRadians(place.latitude() + north));
         query.setArray(
                 1, connection.createArrayOf("text", request.needs().keySet().toArray()));

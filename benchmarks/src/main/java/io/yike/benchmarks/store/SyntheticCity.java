@@ -2,6 +2,7 @@ package io.yike.benchmarks.store;
 
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
+import io.yike.osm.Earth;
 import io.yike.payments.Money;
 import io.yike.store.ranking.CourierArrivals;
 import io.yike.store.ranking.IndexedStore;
@@ -42,7 +43,6 @@ record SyntheticCity(List<IndexedStore> outlets, CourierArrivals couriers, List<
     static final int GOODS = 40;
 
     private static final double STORES_PER_SQUARE_KILOMETRE = 25;
-    private static final double METRES_PER_DEGREE = 111_195;
     private static final double SOUTH = 31.0;
     private static final double WEST = 121.0;
     private static final double LONGITUDE_SCALE = Math.cos(Math.toRadians(SOUTH));
@@ -79,8 +79,8 @@ record SyntheticCity(List<IndexedStore> outlets, CourierArrivals couriers, List<
     /// Generates a store within a kilometre of the place that is open all day.
     static Store openStore(int number, Coordinate near, Random random) {
         Coordinate point = new Coordinate(
-                near.latitude() + (random.nextDouble() - 0.5) * 1_000 / METRES_PER_DEGREE,
-                near.longitude() + (random.nextDouble() - 0.5) * 1_000 / METRES_PER_DEGREE / LONGITUDE_SCALE);
+                near.latitude() + (random.nextDouble() - 0.5) * 1_000 / Earth.METRES_PER_DEGREE,
+                near.longitude() + (random.nextDouble() - 0.5) * 1_000 / Earth.METRES_PER_DEGREE / LONGITUDE_SCALE);
         return new Store(
                 new UUID(random.nextLong() >>> 1, number),
                 new Profile(
@@ -159,7 +159,8 @@ record SyntheticCity(List<IndexedStore> outlets, CourierArrivals couriers, List<
     private static Coordinate place(double side, Random random) {
         double north = random.nextDouble() * side;
         double east = random.nextDouble() * side;
-        return new Coordinate(SOUTH + north / METRES_PER_DEGREE, WEST + east / METRES_PER_DEGREE / LONGITUDE_SCALE);
+        return new Coordinate(
+                SOUTH + north / Earth.METRES_PER_DEGREE, WEST + east / Earth.METRES_PER_DEGREE / LONGITUDE_SCALE);
     }
 
     private static OpeningHours evenings() {

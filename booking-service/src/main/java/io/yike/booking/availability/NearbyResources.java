@@ -6,6 +6,7 @@ import io.yike.booking.facilities.domain.Resource;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
+import io.yike.osm.Earth;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -100,13 +101,13 @@ public class NearbyResources {
                             select facility.id, facility.name, facility.second_name,
                                 lower(normalize(facility.name, nfd) collate pg_c_utf8) as sort_name,
                                 case when :lat::double precision is null then null
-                                    else 2 * 6371008.8 * asin(least(1, sqrt(
+                                    else 2 * :earthRadius * asin(least(1, sqrt(
                                         sin(radians(lat - :lat) / 2) ^ 2
                                         + cos(radians(:lat)) * cos(radians(lat)) * sin(radians(lng - :lng) / 2) ^ 2)))
                                 end as metres
                             from facility
                             where not retired %s and (:lat::double precision is null
-                                or lat between :lat - :reach / 111195.0 and :lat + :reach / 111195.0))
+                                or lat between :lat - degrees(:reach / :earthRadius) and :lat + degrees(:reach / :earthRadius)))
                         select resource.facility_id, resource.id, round(far.metres)::int as metres, resource.name,
                             resource.second_name, resource.categories, resource.capacity,
                             case when :withContext then concat_ws(', ', far.name, far.second_name, details, second_details)
@@ -122,6 +123,7 @@ public class NearbyResources {
                                 else normalize(resource.name, nfd) end collate pg_c_utf8),
                             resource.id
                         """.formatted(facilityFilter))
+                .param("earthRadius", Earth.RADIUS_METRES)
                 .param("lat", place == null ? null : place.lat())
                 .param("lng", place == null ? 0.0 : place.lng())
                 .param("within", within)

@@ -5,6 +5,7 @@ import io.yike.booking.lockers.domain.CellHold.Place;
 import io.yike.booking.lockers.domain.CellSize;
 import io.yike.booking.locks.CodeCipher;
 import io.yike.kit.jdbc.Row;
+import io.yike.osm.Earth;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +28,11 @@ public class Cells {
             from cell
             """;
 
-    /// Selects lockers with their great-circle distance (haversine formula, mean Earth radius 6,371,008.8 m).
+    /// Selects lockers with their great-circle distance (haversine formula).
     private static final String LOCKERS = """
             with locker as (
                 select facility.id, facility.name, facility.second_name,
-                    round(2 * 6371008.8 * asin(least(1, sqrt(
+                    round(2 * %s * asin(least(1, sqrt(
                         sin(radians(facility.lat - origin.lat) / 2) ^ 2
                         + cos(radians(origin.lat)) * cos(radians(facility.lat))
                             * sin(radians(facility.lng - origin.lng) / 2) ^ 2))))::int as metres
@@ -39,7 +40,7 @@ public class Cells {
                 where not facility.retired
                     and exists (select from cell where facility_id = facility.id and not cell.retired))
             select * from locker
-            """;
+            """.formatted(Earth.RADIUS_METRES);
 
     private final JdbcClient jdbc;
     private final CodeCipher codeCipher;

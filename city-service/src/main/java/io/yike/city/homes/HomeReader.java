@@ -5,6 +5,7 @@ import io.yike.city.homes.Home.Shape;
 import io.yike.city.homes.MapPlaces.Place;
 import io.yike.city.homes.MapTags.Use;
 import io.yike.osm.Box;
+import io.yike.osm.Earth;
 import io.yike.osm.Feature;
 import io.yike.osm.Features;
 import io.yike.osm.Line;
@@ -171,7 +172,7 @@ public final class HomeReader {
             twice += (ring.longitude(i) - ring.longitude(i - 1))
                     * (ring.latitude(i) + ring.latitude(i - 1) - 2 * ring.latitude(0));
         }
-        return Math.abs(twice) / 2 * Squares.METRES_PER_DEGREE * Squares.metresPerDegreeEast(ring.latitude(0));
+        return Math.abs(twice) / 2 * Earth.METRES_PER_DEGREE * Earth.metresPerDegreeEast(ring.latitude(0));
     }
 
     private static List<Coordinate> points(Line line) {

@@ -2,8 +2,7 @@ package io.yike.city.homes;
 
 import io.yike.osm.Box;
 import io.yike.travel.Coordinate;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.yike.travel.Polygons;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -40,36 +39,11 @@ public final class Outline {
                 new Coordinate(north, west)));
     }
 
-    /// Returns the convex hull of the outlines, by Andrew's monotone chain.
+    /// Returns the convex hull of the outlines.
     public static Outline around(List<Outline> outlines) {
-        List<Coordinate> points = outlines.stream()
-                .flatMap(outline -> outline.points().stream())
-                .distinct()
-                .sorted(Comparator.comparingDouble(Coordinate::longitude).thenComparingDouble(Coordinate::latitude))
-                .toList();
-        if (points.size() < 3) {
-            return of(points);
-        }
-        List<Coordinate> hull = halfHull(points);
-        hull.addAll(halfHull(points.reversed()));
-        return of(hull);
-    }
-
-    private static List<Coordinate> halfHull(List<Coordinate> sorted) {
-        List<Coordinate> half = new ArrayList<>();
-        for (Coordinate point : sorted) {
-            while (half.size() > 1 && !turnsLeft(half.get(half.size() - 2), half.getLast(), point)) {
-                half.removeLast();
-            }
-            half.add(point);
-        }
-        half.removeLast();
-        return half;
-    }
-
-    private static boolean turnsLeft(Coordinate from, Coordinate via, Coordinate to) {
-        return (via.longitude() - from.longitude()) * (to.latitude() - from.latitude())
-                > (via.latitude() - from.latitude()) * (to.longitude() - from.longitude());
+        List<Coordinate> points =
+                outlines.stream().flatMap(outline -> outline.points().stream()).toList();
+        return of(points.isEmpty() ? points : Polygons.hull(points));
     }
 
     public List<Coordinate> points() {

@@ -1,6 +1,7 @@
 package io.yike.city.homes;
 
 import io.yike.osm.Box;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Sorts items into the squares of a grid, to group them or to find those near a point.
 final class Squares<T> {
-
-    static final double METRES_PER_DEGREE = 111_195;
 
     private final Function<T, Coordinate> position;
     private final double height;
@@ -38,20 +37,16 @@ final class Squares<T> {
 
     Squares(List<T> items, Function<T, Coordinate> position, double metres) {
         this.position = position;
-        this.height = metres / METRES_PER_DEGREE;
+        this.height = metres / Earth.METRES_PER_DEGREE;
         // One scale for all items keeps distances symmetric. Rounding keeps the grid the same across a city.
         double latitude =
                 items.isEmpty() ? 0 : Math.rint(position.apply(items.getFirst()).latitude());
-        this.perDegreeEast = metresPerDegreeEast(latitude);
+        this.perDegreeEast = Earth.metresPerDegreeEast(latitude);
         this.width = metres / perDegreeEast;
         for (T item : items) {
             squares.computeIfAbsent(square(position.apply(item)), _ -> new ArrayList<>())
                     .add(item);
         }
-    }
-
-    static double metresPerDegreeEast(double latitude) {
-        return METRES_PER_DEGREE * Math.max(0.01, Math.cos(Math.toRadians(latitude)));
     }
 
     private Square square(Coordinate point) {
@@ -72,14 +67,14 @@ final class Squares<T> {
 
     /// Visits the items within a straight line of `metres`.
     void visit(Coordinate centre, double metres, Consumer<T> visitor) {
-        int rows = (int) Math.ceil(metres / METRES_PER_DEGREE / height);
+        int rows = (int) Math.ceil(metres / Earth.METRES_PER_DEGREE / height);
         int columns = (int) Math.ceil(metres / perDegreeEast / width);
         Square middle = square(centre);
         for (int row = middle.row - rows; row <= middle.row + rows; row++) {
             for (int column = middle.column - columns; column <= middle.column + columns; column++) {
                 for (T item : squares.getOrDefault(new Square(row, column), List.of())) {
                     Coordinate point = position.apply(item);
-                    double north = (point.latitude() - centre.latitude()) * METRES_PER_DEGREE;
+                    double north = (point.latitude() - centre.latitude()) * Earth.METRES_PER_DEGREE;
                     double east = (point.longitude() - centre.longitude()) * perDegreeEast;
                     if (north * north + east * east <= metres * metres) {
                         visitor.accept(item);

@@ -15,6 +15,7 @@ import io.yike.kit.jdbc.Row;
 import io.yike.kit.json.StoredJson;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.time.OpeningHours;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -37,8 +38,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// Stores outlets.
 @Repository
 public class Outlets {
-
-    private static final double METRES_PER_DEGREE = 111_195;
 
     private static final Duration RECENT = Duration.ofDays(30);
 
@@ -222,7 +221,7 @@ public class Outlets {
     ///
     /// @param category null for all categories
     List<Outlet> around(Coordinate place, double metres, @Nullable String category) {
-        double north = metres / METRES_PER_DEGREE;
+        double north = metres / Earth.METRES_PER_DEGREE;
         double east = north / Math.max(0.01, Math.cos(Math.toRadians(place.latitude())));
         return jdbc.sql(COLUMNS + """
                          WHERE closed_at IS NULL

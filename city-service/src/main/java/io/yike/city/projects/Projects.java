@@ -14,6 +14,7 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -31,8 +32,6 @@ import org.springframework.stereotype.Repository;
 /// Stores needs and projects with their history, and publishes an event for each change.
 @Repository
 public class Projects {
-
-    private static final double METRES_PER_DEGREE = 111_195;
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
@@ -179,7 +178,7 @@ public class Projects {
                                                AND p.longitude + :degrees / greatest(0.01, cos(radians(p.latitude)))
                          WHERE p.state = 'project'
                          ORDER BY p.project_id, o.sign_at""")
-                .param("degrees", metres / METRES_PER_DEGREE)
+                .param("degrees", metres / Earth.METRES_PER_DEGREE)
                 .query(Row.to(
                         row -> new Fulfilment(row.uuid("project_id"), row.uuid("outlet_id"), row.instant("sign_at"))))
                 .list();

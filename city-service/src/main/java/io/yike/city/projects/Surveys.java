@@ -6,6 +6,7 @@ import io.yike.city.rules.Rulebooks;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.Row;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -25,8 +26,6 @@ import org.springframework.stereotype.Repository;
 public class Surveys {
 
     static final String CLOSE_DEADLINE = "close-survey";
-
-    private static final double METRES_PER_DEGREE = 111_195;
 
     /// A coordinate outside the valid range, which matches no project.
     private static final double UNMATCHABLE_DEGREES = 1_000;
@@ -160,7 +159,7 @@ public class Surveys {
                 .param(
                         "degrees",
                         areas.stream()
-                                .mapToDouble(area -> area.metres() / METRES_PER_DEGREE)
+                                .mapToDouble(area -> area.metres() / Earth.METRES_PER_DEGREE)
                                 .toArray())
                 .query(Row.to(row -> Map.entry(
                         row.text("id"), new Satisfaction(row.integer("answers"), row.integer("satisfied_answers")))))
@@ -216,7 +215,7 @@ public class Surveys {
                 .param("survey", surveyId)
                 .param("latitude", home == null ? UNMATCHABLE_DEGREES : home.latitude())
                 .param("longitude", home == null ? UNMATCHABLE_DEGREES : home.longitude())
-                .param("degrees", metres / METRES_PER_DEGREE)
+                .param("degrees", metres / Earth.METRES_PER_DEGREE)
                 .param("sample", rulebooks.rules().surveys().sample())
                 .param("now", Row.utc(now))
                 .param("most", limit)

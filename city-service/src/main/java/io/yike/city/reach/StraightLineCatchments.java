@@ -1,6 +1,7 @@
 package io.yike.city.reach;
 
 import io.yike.city.siting.Catchment;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package io.yike.city.wishes;
 import io.yike.facts.CityFacts;
 import io.yike.facts.PhoneNumbers;
 import io.yike.kit.jdbc.Row;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -20,8 +21,6 @@ import org.springframework.stereotype.Repository;
 /// Stores wishes and their votes. Wishes are public, so their texts lose any phone number.
 @Repository
 public class Wishes implements SmartInitializingSingleton {
-
-    private static final double METRES_PER_DEGREE = 111_195;
 
     private static final String COLUMNS = """
             SELECT wish.*, (SELECT count(*)::int FROM vote WHERE vote.wish_id = wish.wish_id) AS votes,
@@ -169,7 +168,7 @@ public class Wishes implements SmartInitializingSingleton {
     ///
     /// @param place null for the whole city
     List<Wish> list(@Nullable Coordinate place, double metres, @Nullable String category, int limit) {
-        double reach = place == null ? 360 : metres / METRES_PER_DEGREE;
+        double reach = place == null ? 360 : metres / Earth.METRES_PER_DEGREE;
         double latitude = place == null ? 0 : place.latitude();
         double longitude = place == null ? 0 : place.longitude();
         double east = reach / Math.max(0.01, Math.cos(Math.toRadians(latitude)));

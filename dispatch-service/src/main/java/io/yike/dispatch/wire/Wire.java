@@ -3,6 +3,7 @@ package io.yike.dispatch.wire;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.MoneyJson;
 import io.yike.kit.jdbc.Row;
+import io.yike.osm.Earth;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
@@ -11,8 +12,6 @@ import java.util.Map;
 
 /// Converts amounts and places between JSON or database rows and the domain.
 public final class Wire {
-
-    private static final double METRES_PER_DEGREE = 111_195;
 
     private Wire() {}
 
@@ -33,7 +32,12 @@ public final class Wire {
     /// point.
     public static Map<String, Double> square(Coordinate point, double metres) {
         return Map.of(
-                "latitude", point.latitude(), "longitude", point.longitude(), "degrees", metres / METRES_PER_DEGREE);
+                "latitude",
+                point.latitude(),
+                "longitude",
+                point.longitude(),
+                "degrees",
+                metres / Earth.METRES_PER_DEGREE);
     }
 
     /// Converts a request's point to WGS 84, which all other code assumes.

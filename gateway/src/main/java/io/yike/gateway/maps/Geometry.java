@@ -5,10 +5,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import org.locationtech.jts.algorithm.InteriorPointArea;
+import org.locationtech.jts.algorithm.Orientation;
+import org.locationtech.jts.algorithm.PointLocation;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
+import org.locationtech.jts.geom.GeometryFactory;
+import org.locationtech.jts.geom.LinearRing;
+import org.locationtech.jts.operation.overlayng.LineLimiter;
+import org.locationtech.jts.operation.overlayng.RingClipper;
+import org.locationtech.jts.simplify.DouglasPeuckerSimplifier;
 
 /// Plane geometry on lines and rings. Each is an array of latitude, longitude, latitude and so on.
 final class Geometry {
+
+    private static final GeometryFactory PLANE = new GeometryFactory();
 
     private Geometry() {}
 
@@ -45,12 +56,7 @@ final class Geometry {
 
     /// Returns the ring in the requested direction, with north up.
     static int[] withWinding(int[] ring, boolean isClockwise) {
-        double sum = 0;
-        for (int i = 0; i < ring.length; i += 2) {
-            int next = (i + 2) % ring.length;
-            sum += ((double) ring[next + 1] - ring[i + 1]) * ((double) ring[next] + ring[i] - 2.0 * ring[0]);
-        }
-        return (sum > 0) == isClockwise ? ring : reversed(ring);
+        return Orientation.isCCWArea(closedRing(ring)) == isClockwise ? reversed(ring) : ring;
     }
 
     /// Makes rings of the pieces that the edge of an extract has left of a polygon, such as the two banks of a
@@ -89,121 +95,64 @@ final class Geometry {
         return Math.hypot((double) one[at] - other[otherAt], (double) one[at + 1] - other[otherAt + 1]);
     }
 
-    /// The part of a ring inside a rectangle (Sutherland-Hodgman). It may be empty.
+    /// The part of a ring inside a rectangle. It may be empty.
     static int[] clipRing(int[] ring, Area area) {
-        int[] clipped = clip(ring, 0, area.south(), 1);
-        clipped = clip(clipped, 0, area.north(), -1);
-        clipped = clip(clipped, 1, area.west(), 1);
-        return clip(clipped, 1, area.east(), -1);
-    }
-
-    /// Clips a ring at `limit` on one axis. Keeps the part above the limit if `sign` is 1, and the part below if
-    /// it is -1.
-    private static int[] clip(int[] ring, int axis, int limit, int sign) {
-        IntStream.Builder keptPoints = IntStream.builder();
-        for (int i = 0; i < ring.length; i += 2) {
-            int next = (i + 2) % ring.length;
-            double here = sign * ((double) ring[i + axis] - limit);
-            double there = sign * ((double) ring[next + axis] - limit);
-            if (here >= 0) {
-                keptPoints.add(ring[i]).add(ring[i + 1]);
-            }
-            if (here * there < 0) {
-                double share = here / (here - there);
-                keptPoints
-                        .add((int) Math.round(ring[i] + share * (ring[next] - ring[i])))
-                        .add((int) Math.round(ring[i + 1] + share * (ring[next + 1] - ring[i + 1])));
-            }
-        }
-        return keptPoints.build().toArray();
+        int[] closed = packed(new RingClipper(envelope(area)).clip(closedRing(ring)));
+        return Arrays.copyOf(closed, Math.max(0, closed.length - 2));
     }
 
     /// Returns the parts of a line that may touch a rectangle. Segments are not cut at the rectangle's edge.
     static List<int[]> clipLine(int[] line, Area area) {
-        List<int[]> runs = new ArrayList<>();
-        int first = 0;
-        for (int i = 0; i < line.length; i += 2) {
-            if (i == line.length - 2
-                    || !extent(List.of(Arrays.copyOfRange(line, i, i + 4))).intersects(area)) {
-                if (i > first) {
-                    runs.add(Arrays.copyOfRange(line, first, i + 2));
-                }
-                first = i + 2;
-            }
-        }
-        return runs;
+        return new LineLimiter(envelope(area))
+                .limit(points(line)).stream().map(Geometry::packed).toList();
     }
 
-    /// Drops the points that are within `tolerance` of the line through the kept ones (Douglas-Peucker).
+    /// Drops the points that are within `tolerance` of the line through the kept ones.
     static int[] simplified(int[] line, double tolerance) {
-        if (line.length <= 8) {
-            return line;
-        }
-        IntStream.Builder keptPoints = IntStream.builder().add(line[0]).add(line[1]);
-        List<Integer> ends = new ArrayList<>(List.of(line.length - 2));
-        for (int from = 0; !ends.isEmpty(); ) {
-            int to = ends.getLast();
-            int farthest = -1;
-            double most = tolerance;
-            for (int i = from + 2; i < to; i += 2) {
-                double away = fromSegment(line, i, from, to);
-                if (away > most) {
-                    most = away;
-                    farthest = i;
-                }
-            }
-            if (farthest < 0) {
-                from = ends.removeLast();
-                keptPoints.add(line[from]).add(line[from + 1]);
-            } else {
-                ends.add(farthest);
-            }
-        }
-        return keptPoints.build().toArray();
+        return line.length <= 8
+                ? line
+                : packed(DouglasPeuckerSimplifier.simplify(PLANE.createLineString(points(line)), tolerance)
+                        .getCoordinates());
     }
 
-    private static double fromSegment(int[] line, int point, int from, int to) {
-        double north = (double) line[to] - line[from];
-        double east = (double) line[to + 1] - line[from + 1];
-        double y = (double) line[point] - line[from];
-        double x = (double) line[point + 1] - line[from + 1];
-        double share = Math.clamp((y * north + x * east) / Math.max(1, north * north + east * east), 0, 1);
-        return Math.hypot(y - share * north, x - share * east);
-    }
-
-    /// The longitudes at which rings cross a latitude, from west to east.
-    private static int[] crossings(List<int[]> rings, int latitude) {
-        IntStream.Builder found = IntStream.builder();
-        for (int[] ring : rings) {
-            for (int i = 0; i < ring.length; i += 2) {
-                int next = (i + 2) % ring.length;
-                if ((ring[i] > latitude) != (ring[next] > latitude)) {
-                    double share = (double) (latitude - ring[i]) / (ring[next] - ring[i]);
-                    found.add((int) (ring[i + 1] + share * (ring[next + 1] - ring[i + 1])));
-                }
-            }
-        }
-        return found.build().sorted().toArray();
-    }
-
+    /// Whether an odd number of the rings surround the point.
     static boolean contains(List<int[]> rings, int latitude, int longitude) {
-        return Arrays.stream(crossings(rings, latitude))
-                                .filter(crossing -> crossing < longitude)
+        Coordinate point = new Coordinate(longitude, latitude);
+        return rings.stream()
+                                .filter(ring -> PointLocation.isInRing(point, closedRing(ring)))
                                 .count()
                         % 2
                 == 1;
     }
 
-    /// A point for the name of an area: the middle of its widest stretch at half its height. Unlike the centroid,
-    /// it lies inside a bent area too.
+    /// A point for the name of an area, in its largest part. Unlike the centroid, it lies inside a bent area too.
     static int[] labelPoint(Shape area) {
-        int latitude = (area.extent().south() + area.extent().north()) / 2;
-        int[] crossings = crossings(area.parts(), latitude);
-        int longitude = IntStream.range(0, crossings.length / 2)
-                .mapToObj(stretch -> 2 * stretch)
-                .max(Comparator.comparingInt(west -> crossings[west + 1] - crossings[west]))
-                .map(west -> (crossings[west] + crossings[west + 1]) / 2)
-                .orElse(area.parts().getFirst()[1]);
-        return new int[] {latitude, longitude};
+        LinearRing[] rings = area.parts().stream()
+                .map(ring -> PLANE.createLinearRing(closedRing(ring)))
+                .sorted(Comparator.comparingDouble(
+                        ring -> -ring.getEnvelopeInternal().getArea()))
+                .toArray(LinearRing[]::new);
+        return packed(InteriorPointArea.getInteriorPoint(
+                PLANE.createPolygon(rings[0], Arrays.copyOfRange(rings, 1, rings.length))));
+    }
+
+    private static Envelope envelope(Area area) {
+        return new Envelope(area.west(), area.east(), area.south(), area.north());
+    }
+
+    private static Coordinate[] closedRing(int[] ring) {
+        return points(joined(ring, ring[0], ring[1]));
+    }
+
+    private static Coordinate[] points(int[] line) {
+        Coordinate[] points = new Coordinate[line.length / 2];
+        Arrays.setAll(points, i -> new Coordinate(line[2 * i + 1], line[2 * i]));
+        return points;
+    }
+
+    private static int[] packed(Coordinate... points) {
+        int[] line = new int[2 * points.length];
+        Arrays.setAll(line, i -> (int) Math.round(i % 2 == 0 ? points[i / 2].y : points[i / 2].x));
+        return line;
     }
 }

@@ -1,6 +1,7 @@
 package io.yike.gateway.maps;
 
 import io.yike.gateway.maps.StreetLine.Area;
+import io.yike.osm.Earth;
 import java.util.List;
 
 /// A map feature other than a street: an area, a line or a point.
@@ -10,7 +11,7 @@ import java.util.List;
 ///     and its holes counterclockwise; a ring does not repeat its first point
 record Shape(ShapeKind kind, String name, List<int[]> parts, Area extent) {
 
-    private static final double METRES_PER_UNIT = 111_195.0 / StreetLine.UNITS_PER_DEGREE;
+    private static final double METRES_PER_UNIT = Earth.METRES_PER_DEGREE / StreetLine.UNITS_PER_DEGREE;
 
     Shape(ShapeKind kind, String name, List<int[]> parts) {
         this(kind, name, parts, Geometry.extent(parts));

@@ -3,6 +3,7 @@ package io.yike.gateway.maps;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.yike.gateway.maps.ShapeKind.Form;
 import io.yike.gateway.maps.StreetLine.Area;
+import io.yike.osm.Earth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -94,7 +95,7 @@ final class TileShapes {
     }
 
     private void addArea(Shape shape) {
-        double steps = shape.metres() / 111_195.0 * scale;
+        double steps = shape.metres() / Earth.METRES_PER_DEGREE * scale;
         if (steps < MIN_AREA_STEPS) {
             return;
         }

@@ -1,13 +1,12 @@
 package io.yike.travel;
 
+import io.yike.osm.Earth;
 /// A point in WGS 84 degrees. [Datum] converts other datums once, at the API boundary.
 ///
 /// @param latitude −90 to 90
 /// @param longitude −180 to 180
-public record Coordinate(double latitude, double longitude) {
 
-    /// Mean radius of the Earth in metres (IUGG R1).
-    private static final double EARTH_RADIUS_METRES = 6_371_008.8;
+public record Coordinate(double latitude, double longitude) {
 
     public Coordinate {
         if (!(latitude >= -90 && latitude <= 90)) {
@@ -26,7 +25,7 @@ public record Coordinate(double latitude, double longitude) {
         double sinHalfPhi = Math.sin((phi2 - phi1) / 2);
         double sinHalfLambda = Math.sin(Math.toRadians(other.longitude - longitude) / 2);
         double h = sinHalfPhi * sinHalfPhi + Math.cos(phi1) * Math.cos(phi2) * sinHalfLambda * sinHalfLambda;
-        return 2 * EARTH_RADIUS_METRES * arcsine(Math.sqrt(Math.min(1, h)));
+        return 2 * Earth.RADIUS_METRES * arcsine(Math.sqrt(Math.min(1, h)));
     }
 
     /// Uses a series for city-scale distances, because `Math.asin` takes longer than the rest of the formula. The

@@ -11,6 +11,7 @@ import io.yike.order.rounds.domain.Round;
 import io.yike.order.rounds.domain.RoundState;
 import io.yike.order.rounds.domain.RoundTerms;
 import io.yike.order.wire.Rows;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -26,7 +27,6 @@ import org.springframework.stereotype.Repository;
 public class Rounds {
 
     private static final int NEARBY_METRES = 2_000;
-    private static final double METRES_PER_DEGREE = 111_195;
 
     /// The orders that hold a place in the round `r`.
     private static final String PLACES = """
@@ -197,7 +197,7 @@ public class Rounds {
                 .param("now", Row.utc(now))
                 .param("latitude", near == null ? null : near.latitude())
                 .param("longitude", near == null ? null : near.longitude())
-                .param("degrees", NEARBY_METRES / METRES_PER_DEGREE)
+                .param("degrees", NEARBY_METRES / Earth.METRES_PER_DEGREE)
                 .param("afterAt", after == null ? null : Row.utc(after.at()))
                 .param("afterId", after == null ? null : after.id())
                 .param("limit", limit)

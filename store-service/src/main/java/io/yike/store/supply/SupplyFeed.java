@@ -1,5 +1,6 @@
 package io.yike.store.supply;
 
+import io.yike.osm.Earth;
 import io.yike.store.StoreSettings;
 import io.yike.store.ranking.CourierArrivals;
 import io.yike.store.ranking.PassedOverReason;
@@ -104,14 +105,13 @@ public class SupplyFeed implements CourierArrivals {
         static final SupplyGrid NOTHING = new SupplyGrid(Map.of(), Duration.ofDays(1));
 
         private static final double CELLS_PER_DEGREE = 100;
-        private static final double METRES_PER_DEGREE = 111_195;
 
         static SupplyGrid of(List<Area> areas) {
             Map<Long, List<Area>> cells = new HashMap<>();
             Duration soonest = NOTHING.soonest;
             for (Area area : areas) {
                 Coordinate centre = area.centre();
-                double north = AREA_METRES / METRES_PER_DEGREE * 1.01;
+                double north = AREA_METRES / Earth.METRES_PER_DEGREE * 1.01;
                 double east = north / Math.max(0.01, Math.cos(Math.toRadians(Math.abs(centre.latitude()) + north)));
                 for (long row = row(centre.latitude() - north); row <= row(centre.latitude() + north); row++) {
                     for (long column = row(centre.longitude() - east);

@@ -330,15 +330,15 @@ class RankingTest {
         assertThat(eligible()).containsExactly("A");
     }
 
-    /// A point on an edge that two polygons share belongs to one of them.
+    /// A point on an edge that two polygons share belongs to both.
     @Test
-    void scenario26_neighbouringPolygonsLeaveNoGapAndDoNotOverlap() {
+    void scenario26_neighbouringPolygonsLeaveNoGap() {
         Reach.Polygon west = polygon(-500, -500, 0, -500, 0, 500, -500, 500);
         Reach.Polygon east = polygon(0, -500, 500, -500, 500, 500, 0, 500);
         carries(store("A", -300).reach(west), "milk", 9);
         carries(store("B", 300).reach(east), "milk", 9);
 
-        assertThat(eligible()).hasSize(1);
+        assertThat(eligible()).containsExactlyInAnyOrder("A", "B");
     }
 
     /// It is noon and the window starts at 15:00, so preparation begins at 14:55.

@@ -1,5 +1,6 @@
 package io.yike.demo.city.district;
 
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ public record Estate(Coordinate gate) {
 
     static final PlaceName NAME = new PlaceName("北门新村", "North Gate");
 
-    private static final double METRES_PER_DEGREE = 111_195;
     private static final int FIRST_STREET = 2_100;
     private static final int STREETS = 4;
     private static final int BETWEEN_STREETS = 200;
@@ -21,8 +21,8 @@ public record Estate(Coordinate gate) {
     /// The point this many metres north and east of the gate.
     public Coordinate at(double north, double east) {
         return new Coordinate(
-                gate.latitude() + north / METRES_PER_DEGREE,
-                gate.longitude() + east / (METRES_PER_DEGREE * Math.cos(Math.toRadians(gate.latitude()))));
+                gate.latitude() + north / Earth.METRES_PER_DEGREE,
+                gate.longitude() + east / (Earth.METRES_PER_DEGREE * Math.cos(Math.toRadians(gate.latitude()))));
     }
 
     public Coordinate middle() {

@@ -1,5 +1,6 @@
 package io.yike.demo.city.district;
 
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,6 @@ final class Grid {
 
     private static final double BLOCK_METRES = 330;
     private static final double JITTER_METRES = 45;
-    private static final double METRES_PER_DEGREE = 111_195;
     private static final Coordinate CENTRE = new Coordinate(31.2304, 121.4737);
     private static final int OVAL_CORNERS = 24;
     private static final int PATCH_CORNERS = 72;
@@ -41,8 +41,8 @@ final class Grid {
         double toNorth = interpolate(north, x, y) + (row - y) * BLOCK_METRES;
         double toEast = interpolate(east, x, y) + (column - x) * BLOCK_METRES;
         return new Coordinate(
-                CENTRE.latitude() + toNorth / METRES_PER_DEGREE,
-                CENTRE.longitude() + toEast / (METRES_PER_DEGREE * Math.cos(Math.toRadians(CENTRE.latitude()))));
+                CENTRE.latitude() + toNorth / Earth.METRES_PER_DEGREE,
+                CENTRE.longitude() + toEast / (Earth.METRES_PER_DEGREE * Math.cos(Math.toRadians(CENTRE.latitude()))));
     }
 
     /// A rectangle by its centre and its size in blocks.

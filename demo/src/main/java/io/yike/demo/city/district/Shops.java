@@ -7,6 +7,7 @@ import io.yike.demo.city.district.Shop.Hours;
 import io.yike.demo.city.district.Shop.Reach;
 import io.yike.demo.city.district.Shop.Service;
 import io.yike.demo.city.district.Shop.Stocked;
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,7 +157,7 @@ final class Shops {
             return new Reach.Radius(metres);
         }
         var at = address.point();
-        double north = metres / 111_195.0;
+        double north = metres / Earth.METRES_PER_DEGREE;
         double east = north / Math.cos(Math.toRadians(at.latitude()));
         return new Reach.Polygon(List.of(
                 new Coordinate(at.latitude() + north, at.longitude()),

@@ -1,9 +1,10 @@
 package io.yike.travel.streets;
 
+import io.yike.osm.Earth;
 /// The points of all edges, edge after edge. Two consecutive points of one edge are a segment.
+
 final class EdgeShapes {
 
-    static final double METRES_PER_DEGREE = Math.toRadians(6_371_008.8);
     private static final double UNITS_PER_DEGREE = 1e7;
 
     private final int[] latitudes;
@@ -22,10 +23,6 @@ final class EdgeShapes {
         along = new int[points];
     }
 
-    static double metresPerDegreeEast(double latitude) {
-        return METRES_PER_DEGREE * Math.max(0.01, Math.cos(Math.toRadians(latitude)));
-    }
-
     /// Appends a point, and returns the length of the edge so far in centimetres.
     int add(int edge, double latitude, double longitude) {
         int point = size++;
@@ -33,8 +30,8 @@ final class EdgeShapes {
         longitudes[point] = (int) Math.round(longitude * UNITS_PER_DEGREE);
         edges[point] = edge;
         if (point > 0 && edges[point - 1] == edge) {
-            double north = (latitude(point) - latitude(point - 1)) * METRES_PER_DEGREE;
-            double east = (longitude(point) - longitude(point - 1)) * metresPerDegreeEast(latitude);
+            double north = (latitude(point) - latitude(point - 1)) * Earth.METRES_PER_DEGREE;
+            double east = (longitude(point) - longitude(point - 1)) * Earth.metresPerDegreeEast(latitude);
             // The limit of 1,000 km keeps sums of lengths within an int.
             along[point] = (int) Math.min(100_000_000, along[point - 1] + Math.round(100 * Math.hypot(north, east)));
         }

@@ -1,5 +1,6 @@
 package io.yike.travel.streets;
 
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import java.util.DoubleSummaryStatistics;
 import java.util.function.IntPredicate;
@@ -43,8 +44,8 @@ final class SegmentIndex {
         double wide = isEmpty ? 0 : longitudes.getMax() - west;
         // Choose a cell size that gives at most about two cells per point, however far apart the points are.
         double side = Math.sqrt(tall * wide / (2.0 * shapes.size() + 1));
-        height = Math.max(side, CELL_METRES / EdgeShapes.METRES_PER_DEGREE);
-        width = Math.max(side, CELL_METRES / EdgeShapes.metresPerDegreeEast(south));
+        height = Math.max(side, CELL_METRES / Earth.METRES_PER_DEGREE);
+        width = Math.max(side, CELL_METRES / Earth.metresPerDegreeEast(south));
         rows = 1 + (int) (tall / height);
         columns = 1 + (int) (wide / width);
         first = new int[rows * columns + 1];
@@ -99,7 +100,7 @@ final class SegmentIndex {
         // The point's own cell usually narrows the radius to a few metres.
         search.scan(ownCell);
         double radius = Math.min(withinMetres, search.best);
-        double north = radius / EdgeShapes.METRES_PER_DEGREE;
+        double north = radius / Earth.METRES_PER_DEGREE;
         double east = radius / search.metresPerDegreeEast;
         int lastColumn = column(point.longitude() + east);
         for (int row = row(point.latitude() - north); row <= row(point.latitude() + north); row++) {
@@ -127,7 +128,7 @@ final class SegmentIndex {
             this.point = point;
             this.withinMetres = withinMetres;
             this.isUsable = isUsable;
-            this.metresPerDegreeEast = EdgeShapes.metresPerDegreeEast(point.latitude());
+            this.metresPerDegreeEast = Earth.metresPerDegreeEast(point.latitude());
         }
 
         void scan(int cell) {
@@ -138,9 +139,9 @@ final class SegmentIndex {
                     continue;
                 }
                 double x = (shapes.longitude(segment) - point.longitude()) * metresPerDegreeEast;
-                double y = (shapes.latitude(segment) - point.latitude()) * EdgeShapes.METRES_PER_DEGREE;
+                double y = (shapes.latitude(segment) - point.latitude()) * Earth.METRES_PER_DEGREE;
                 double dx = (shapes.longitude(segment + 1) - point.longitude()) * metresPerDegreeEast - x;
-                double dy = (shapes.latitude(segment + 1) - point.latitude()) * EdgeShapes.METRES_PER_DEGREE - y;
+                double dy = (shapes.latitude(segment + 1) - point.latitude()) * Earth.METRES_PER_DEGREE - y;
                 double square = dx * dx + dy * dy;
                 double share = square == 0 ? 0 : Math.clamp(-(x * dx + y * dy) / square, 0.0, 1.0);
                 x += share * dx;

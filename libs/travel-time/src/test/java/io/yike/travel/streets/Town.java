@@ -1,5 +1,6 @@
 package io.yike.travel.streets;
 
+import io.yike.osm.Earth;
 import io.yike.osm.ExtractWriter;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
@@ -17,7 +18,7 @@ final class Town {
     /// Converts metres east and north to a coordinate. The town is at the equator, where degrees of latitude and
     /// longitude are equally long.
     static Coordinate at(double east, double north) {
-        return new Coordinate(north / EdgeShapes.METRES_PER_DEGREE, 10 + east / EdgeShapes.METRES_PER_DEGREE);
+        return new Coordinate(north / Earth.METRES_PER_DEGREE, 10 + east / Earth.METRES_PER_DEGREE);
     }
 
     Town way(String tags, double... eastAndNorth) {

@@ -1,5 +1,6 @@
 package io.yike.recycling.schedules.domain;
 
+import io.yike.osm.Earth;
 import io.yike.recycling.schedules.domain.Areas.Site;
 import io.yike.travel.Coordinate;
 import java.time.DayOfWeek;
@@ -24,8 +25,6 @@ public final class Spread {
     /// A group takes a new neighbour until it has this much of an equal share.
     private static final double FULL_GROUP = 1.1;
 
-    private static final double METRES_PER_DEGREE = 111_195;
-
     /// A bin with a schedule.
     ///
     /// @param days null if it has none yet
@@ -44,7 +43,7 @@ public final class Spread {
     private Spread(List<VisitDays> groups, Map<DayOfWeek, Double> load, Coordinate near) {
         this.groups = groups;
         this.load = load;
-        this.metresPerDegreeEast = METRES_PER_DEGREE * Math.cos(Math.toRadians(near.latitude()));
+        this.metresPerDegreeEast = Earth.METRES_PER_DEGREE * Math.cos(Math.toRadians(near.latitude()));
     }
 
     /// Returns days for the bins that have none, or whose days no longer fit.
@@ -205,6 +204,6 @@ public final class Spread {
     }
 
     private Site site(Coordinate place, int bins) {
-        return new Site(place.longitude() * metresPerDegreeEast, place.latitude() * METRES_PER_DEGREE, bins);
+        return new Site(place.longitude() * metresPerDegreeEast, place.latitude() * Earth.METRES_PER_DEGREE, bins);
     }
 }

@@ -1,6 +1,7 @@
 package io.yike.store.registering.domain;
 
 import io.yike.travel.Coordinate;
+import io.yike.travel.Polygons;
 import java.util.List;
 
 /// A store's delivery area.
@@ -45,24 +46,9 @@ public sealed interface Reach {
             }
         }
 
-        /// Tests whether the destination is inside, by counting the edges that a ray to the east crosses (the
-        /// even-odd rule).
         @Override
         public boolean covers(Coordinate store, Coordinate destination) {
-            double y = destination.latitude();
-            double x = destination.longitude();
-            boolean inside = false;
-            for (int i = 0, j = corners.size() - 1; i < corners.size(); j = i++) {
-                Coordinate a = corners.get(i);
-                Coordinate b = corners.get(j);
-                if (a.latitude() > y != b.latitude() > y) {
-                    double share = (y - a.latitude()) / (b.latitude() - a.latitude());
-                    if (x < a.longitude() + share * (b.longitude() - a.longitude())) {
-                        inside = !inside;
-                    }
-                }
-            }
-            return inside;
+            return Polygons.covers(corners, destination);
         }
 
         /// Returns the distance to the farthest corner plus a margin, because the edges are not quite straight
@@ -88,32 +74,8 @@ public sealed interface Reach {
                 west = Math.min(west, corner.longitude());
                 east = Math.max(east, corner.longitude());
             }
-            if (new Coordinate(south, west).metresTo(new Coordinate(north, east)) > WIDEST_METRES) {
-                return false;
-            }
-            int count = corners.size();
-            double doubleArea = 0;
-            for (int i = 0; i < count; i++) {
-                Coordinate a = corners.get(i);
-                Coordinate b = corners.get((i + 1) % count);
-                doubleArea += a.longitude() * b.latitude() - b.longitude() * a.latitude();
-                for (int j = i + 2; j < count; j++) {
-                    boolean adjacent = i == 0 && j == count - 1;
-                    if (!adjacent && cross(a, b, corners.get(j), corners.get((j + 1) % count))) {
-                        return false;
-                    }
-                }
-            }
-            return Math.abs(doubleArea) > 1e-12;
-        }
-
-        private static boolean cross(Coordinate a, Coordinate b, Coordinate c, Coordinate d) {
-            return turn(a, b, c) * turn(a, b, d) < 0 && turn(c, d, a) * turn(c, d, b) < 0;
-        }
-
-        private static double turn(Coordinate a, Coordinate b, Coordinate c) {
-            return (b.longitude() - a.longitude()) * (c.latitude() - a.latitude())
-                    - (b.latitude() - a.latitude()) * (c.longitude() - a.longitude());
+            return new Coordinate(south, west).metresTo(new Coordinate(north, east)) <= WIDEST_METRES
+                    && Polygons.isSimple(corners);
         }
     }
 }
