@@ -1497,7 +1497,7 @@ components:
     FileEncoding:
       name: encoding
       in: query
-      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country."
+      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content. Text that does not decode is refused with `encoding_unclear`."
       schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}
     ImportId: {name: importId, in: path, required: true, description: The import., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}
     SpaceId: {name: spaceId, in: path, required: true, description: ID of the space., schema: {type: string, format: uuid}, example: 0193a000-0000-7000-8000-000000000001}

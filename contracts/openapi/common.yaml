@@ -426,8 +426,8 @@ components:
       description: How the file was read. Only in the response to the upload.
       required: [encodings, decimalMark, headingLine, fields, columns, sampleRows, skippedCount, skippedRows]
       properties:
-        encoding: {type: string, description: Absent for a workbook.}
-        encodings: {type: array, items: {type: string}, description: Values for the parameter `encoding`; empty for a workbook.}
+        encoding: {type: string, description: Absent for a workbook that stores Unicode.}
+        encodings: {type: array, items: {type: string}, description: Values for the parameter `encoding`; empty if `encoding` is absent.}
         decimalMark: {type: string, description: '`point` or `comma`.'}
         headingLine: {type: integer, format: int64, description: 'From 1; 0 if the file has no heading.'}
         fields: {type: array, items: {type: string}, description: The fields that a column can be assigned to.}

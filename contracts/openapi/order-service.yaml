@@ -3750,7 +3750,7 @@ components:
     FileEncoding:
       name: encoding
       in: query
-      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country."
+      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content. Text that does not decode is refused with `encoding_unclear`."
       schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}
     CashRefundId:
       name: refundId

@@ -1446,7 +1446,7 @@ paths:
         - {name: trial, in: query, description: 'Dry run: reads the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
         - {name: columns, in: query, description: 'Assigns the file''s columns by position, separated by commas: one of `reading.fields`, `ignore`, or `auto` to detect it. Only `binsOfMaterial` may occur several times. Default: `auto` for all.', schema: {type: string, maxLength: 4000, pattern: '^[A-Za-z,]*$'}}
         - {name: decimalMark, in: query, description: "How to read a number such as `1.250`: `point` or `comma` is the decimal mark. Default: what the file's other numbers show, else the custom of the city's country.", schema: {type: string, pattern: '^(point|comma)$'}}
-        - {name: encoding, in: query, description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country.", schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}}
+        - {name: encoding, in: query, description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content. Text that does not decode is refused with `encoding_unclear`.", schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}}
         - {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all sheets with the same headings. Default: the sheet that fits best.', schema: {type: string, minLength: 1, maxLength: 200}}
         - {name: answers, in: query, description: 'The answers to the other questions, separated by commas, as in `litres.glass=2500,schedule.glass=every-2`. Default: none.', schema: {type: string, maxLength: 6000, pattern: '^[A-Za-z0-9.,:=_-]*$'}}
       requestBody:

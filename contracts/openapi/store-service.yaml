@@ -2683,7 +2683,7 @@ components:
     FileEncoding:
       name: encoding
       in: query
-      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content and the city's country."
+      description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content. Text that does not decode is refused with `encoding_unclear`."
       schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}
     FileLicences:
       name: licences
@@ -3883,8 +3883,8 @@ components:
       description: How the file was read.
       required: [encodings, decimalMark, headingLine, fields, columns, sampleRows, skippedCount, skippedRows]
       properties:
-        encoding: {type: string, description: Absent for a workbook.}
-        encodings: {type: array, items: {type: string}, description: Values for the parameter `encoding`; empty for a workbook.}
+        encoding: {type: string, description: Absent for a workbook that stores Unicode.}
+        encodings: {type: array, items: {type: string}, description: Values for the parameter `encoding`; empty if `encoding` is absent.}
         decimalMark: {type: string, description: '`point` or `comma`.'}
         headingLine: {type: integer, format: int64, description: 'From 1; 0 if the file has no heading.'}
         fields: {type: array, items: {type: string}, description: The fields that a column can be assigned to.}

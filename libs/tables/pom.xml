@@ -41,15 +41,19 @@
       <version>1.4.1</version>
     </dependency>
     <dependency>
-      <!-- Reads a workbook in half the time of the JDK's own parser. -->
-      <groupId>com.fasterxml</groupId>
-      <artifactId>aalto-xml</artifactId>
-      <version>1.4.0</version>
+      <groupId>com.github.albfernandez</groupId>
+      <artifactId>juniversalchardet</artifactId>
+      <version>2.5.2</version>
     </dependency>
     <dependency>
-      <!-- Reads the container and the records of .xls files. -->
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+      <version>1.14.1</version>
+    </dependency>
+    <dependency>
+      <!-- Reads .xlsx files, and the container and the records of .xls files. -->
       <groupId>org.apache.poi</groupId>
-      <artifactId>poi</artifactId>
+      <artifactId>poi-ooxml</artifactId>
       <version>6.0.0</version>
     </dependency>
     <dependency>

@@ -178,6 +178,9 @@ export class Draft {
     /** @type {Record<string, string>} */
     const messages = { ...texts.problems, ...this.ownProblems };
     this.problem = codeOf(failure);
-    this.message = messages[this.problem] ?? errorMessage(failure);
+    const message = messages[this.problem] ?? errorMessage(failure);
+    const line = failure instanceof ApiError && /^Line (\d+):/.exec(failure.fields[0]?.message ?? '')?.[1];
+    this.message = line ? texts.lineIs(Number(line), message) : message;
+    this.showsColumns ||= this.problem === 'encoding_unclear';
   }
 }

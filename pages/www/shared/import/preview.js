@@ -1,5 +1,6 @@
 /// Shows how a file was read, and lets the user correct its columns, encoding and decimal mark.
 import { html, icon, live, nothing } from '../render.js';
+import { encodingOptions } from './encodings.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./draft.js').Draft<any>} Draft */
@@ -56,6 +57,7 @@ const SHOWN_FIELDS = [
   'household',
   'subsidy',
   'first',
+  'hours',
   'phone',
   'vehicle',
 ];
@@ -193,7 +195,7 @@ function choices(draft, reading) {
           reading.encoding
             ? select(
                 texts.encoding,
-                reading.encodings.map(name => [name, name]),
+                encodingOptions(reading.encodings),
                 draft.choices.encoding ?? reading.encoding,
                 draft,
                 encoding => draft.choose({ encoding }),
@@ -245,4 +247,15 @@ export const progress = draft =>
         ? html`<p role="status">${texts.reading(draft.file?.name ?? '')}</p>`
         : nothing
     }
-    <p class="wrong" role="alert">${draft.message ? html`${icon('warn')}${draft.message}` : nothing}</p>`;
+    <p class="wrong" role="alert">${draft.message ? html`${icon('warn')}${draft.message}` : nothing}</p>
+    ${
+      draft.problem === 'encoding_unclear' && !draft.reading
+        ? select(
+            texts.encoding,
+            [['', ''], ...encodingOptions()],
+            draft.choices.encoding ?? '',
+            draft,
+            encoding => encoding && draft.choose({ encoding }),
+          )
+        : nothing
+    }`;

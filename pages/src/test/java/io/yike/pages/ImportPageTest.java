@@ -68,6 +68,28 @@ class ImportPageTest extends PageTest {
     }
 
     @Test
+    void aShopChoosesTheEncodingOfAFileThatDoesNotDecode() {
+        Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
+        var problem = Map.of("field", "body", "code", "encoding_unclear", "message", "Line 381: The text");
+        respondToItemImports(query -> query.contains("encoding=windows-1252")
+                ? "{\"id\": \"1\", \"accepted\": 1, \"rejected\": 0, \"errors\": [], \"reading\": %s}"
+                        .formatted(reading("", "", "{\"name\": \"Pão\"}"))
+                : Reply.problem(400, "malformed_request", Map.of("fields", List.of(problem))));
+        Locator sheet = page.getByRole(AriaRole.DIALOG);
+
+        choose(page.locator("main"));
+        assertThat(sheet).containsText("Line 381: The text cannot be read. Choose its encoding");
+        assertThat(sheet.getByLabel("Text encoding")).containsText("Korean (windows-949)");
+        assertThat(Browsers.obstacles(page)).isEmpty();
+        sheet.getByLabel("Text encoding").selectOption("windows-1252");
+
+        assertThat(sheet).containsText("Pão");
+        press(page, "Import 1 item");
+        assertThat(sheet).hasCount(0);
+        assertThat(uploads.getLast()).contains("/imports?", "encoding=windows-1252");
+    }
+
+    @Test
     void anOperatorCorrectsThePopulationBeforeItReplacesTheOldOne() {
         Page page = outlets("register");
         respond("/v1/population-imports", query -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.city.reach.Walk.Verdict;
 import io.yike.city.siting.Catchment;
 import io.yike.osm.Box;
+import io.yike.osm.Earth;
 import io.yike.osm.ExtractWriter;
 import io.yike.travel.Coordinate;
 import io.yike.travel.streets.Snap;

@@ -10,17 +10,14 @@ import io.yike.tables.places.DatumChoice;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -169,25 +166,15 @@ class RegisterTest {
 
     private Path workbook() throws IOException {
         Path file = folder.resolve("register.xlsx");
-        String sheet = ROWS.stream()
-                .map(row -> row.stream()
-                        .map(cell -> "<c t=\"inlineStr\"><is><t>" + cell + "</t></is></c>")
-                        .collect(Collectors.joining("", "<row>", "</row>")))
-                .collect(Collectors.joining("", "<worksheet><sheetData>", "</sheetData></worksheet>"));
-        Map<String, String> parts = Map.of(
-                "xl/workbook.xml",
-                "<workbook xmlns:r=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships\">"
-                        + "<sheets><sheet name=\"台账\" r:id=\"r1\"/></sheets></workbook>",
-                "xl/_rels/workbook.xml.rels",
-                "<Relationships><Relationship Id=\"r1\" Type=\"x/worksheet\" Target=\"sheet.xml\"/></Relationships>",
-                "xl/sheet.xml",
-                sheet);
-        try (OutputStream out = Files.newOutputStream(file);
-                ZipOutputStream zip = new ZipOutputStream(out)) {
-            for (String part : List.of("xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/sheet.xml")) {
-                zip.putNextEntry(new ZipEntry(part));
-                zip.write(parts.getOrDefault(part, "").getBytes(StandardCharsets.UTF_8));
+        try (var book = new XSSFWorkbook();
+                var out = Files.newOutputStream(file)) {
+            var sheet = book.createSheet("台账");
+            for (List<String> cells : ROWS) {
+                var row = sheet.createRow(sheet.getPhysicalNumberOfRows());
+                cells.forEach(
+                        cell -> row.createCell(row.getPhysicalNumberOfCells()).setCellValue(cell));
             }
+            book.write(out);
         }
         return file;
     }

@@ -26,7 +26,7 @@ final class BoundedRecords implements Records {
     public @Nullable Line next() throws IOException {
         Line line = rows.next();
         if (line != null) {
-            characters += line.flaw() == RowFlaw.TOO_LONG ? SheetRecords.MAX_ROW_LENGTH : 0;
+            characters += line.flaw() == RowFlaw.TOO_LONG ? PackedWorkbook.MAX_ROW_LENGTH : 0;
             for (String cell : line.cells()) {
                 characters += cell.length() + 1;
             }

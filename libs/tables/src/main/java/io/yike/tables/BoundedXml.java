@@ -1,117 +1,115 @@
 package io.yike.tables;
 
-import com.fasterxml.aalto.stax.InputFactoryImpl;
 import io.yike.tables.UnreadableTable.Kind;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashSet;
 import java.util.Set;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
-import javax.xml.stream.util.StreamReaderDelegate;
+import javax.xml.parsers.ParserConfigurationException;
+import org.apache.commons.io.input.ProxyInputStream;
+import org.apache.poi.util.XMLHelper;
+import org.apache.poi.xssf.usermodel.XSSFRelation;
+import org.xml.sax.Attributes;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+import org.xml.sax.XMLReader;
+import org.xml.sax.helpers.AttributesImpl;
+import org.xml.sax.helpers.XMLFilterImpl;
 
-/// Parses a workbook's XML parts with limits on size, nesting depth and distinct names. Without them, a file of a few
-/// kilobytes could expand to gigabytes or a million nested elements.
-final class BoundedXml {
+/// Parses a part of an `.xlsx` file, and limits what the parser and POI's handlers keep in memory: the text of one
+/// element or cell, and the distinct names. A subclass sees each element before the content handler does.
+abstract class BoundedXml extends XMLFilterImpl {
 
-    /// The maximum number of bytes between two tags.
     private static final int MAX_BYTES_BETWEEN_TAGS = 1 << 20;
-    private static final int MAX_DEPTH = 100;
+    private static final int MAX_CELL_LENGTH = 1 << 22;
     private static final int MAX_NAMES = 1_000;
 
-    /// This workbook's own parser factory. A shared one would grow without limit, because it caches every name
-    /// that it parses.
-    private final XMLInputFactory parsers = parsers();
     private final Set<String> names = new HashSet<>();
-    private long remainingBytes;
+    private int bytesSinceTag;
+    private int cellLength;
 
-    /// Creates a parser whose parts share one size limit.
-    ///
-    /// @param maxBytes the maximum total of uncompressed bytes
-    BoundedXml(long maxBytes) {
-        this.remainingBytes = maxBytes;
-    }
+    /// Receives the start of an element, by its name without a prefix.
+    void begin(String element, Attributes attributes) throws UnreadableTable {}
 
-    Part open(InputStream unpacked) throws XMLStreamException {
-        return new Part(parsers.createXMLStreamReader(new LimitedInput(unpacked)));
-    }
+    /// Receives the end of an element, after the content handler.
+    void end(String element) throws UnreadableTable {}
 
-    private static XMLInputFactory parsers() {
-        XMLInputFactory parsers = new InputFactoryImpl();
-        parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        parsers.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        parsers.setProperty(InputFactoryImpl.P_AUTO_CLOSE_INPUT, true);
-        return parsers;
-    }
-
-    private static UnreadableTable tooLarge() {
-        return new UnreadableTable(Kind.TOO_LARGE, "");
-    }
-
-    /// Limits the nesting depth and the number of distinct names, because the parser keeps both in memory.
-    final class Part extends StreamReaderDelegate implements AutoCloseable {
-
-        private int depth;
-
-        private Part(XMLStreamReader xml) {
-            super(xml);
-        }
-
-        @Override
-        public int next() throws XMLStreamException {
-            int event = super.next();
-            if (event == XMLStreamConstants.START_ELEMENT) {
-                depth++;
-                names.add(getLocalName());
-                for (int i = 0; i < getAttributeCount(); i++) {
-                    names.add(getAttributeLocalName(i));
-                }
-                for (int i = 0; i < getNamespaceCount(); i++) {
-                    names.add("xmlns:" + getNamespacePrefix(i));
-                }
-            } else if (event == XMLStreamConstants.END_ELEMENT) {
-                depth--;
-            } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
-                names.add(getPITarget());
+    /// Parses the part and closes it.
+    final void read(InputStream part) throws IOException, SAXException, ParserConfigurationException {
+        XMLReader parser = XMLHelper.newXMLReader();
+        // The JDK counts each "&amp;" against these limits. POI's parser allows no other entities.
+        parser.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
+        parser.setProperty("jdk.xml.totalEntitySizeLimit", "0");
+        setParent(parser);
+        try (InputStream bytes = new ProxyInputStream(part) {
+            @Override
+            protected void afterRead(int count) throws UnreadableTable {
+                bytesSinceTag += count;
+                require(bytesSinceTag <= MAX_BYTES_BETWEEN_TAGS && cellLength <= MAX_CELL_LENGTH);
+                require(names.size() <= MAX_NAMES);
             }
-            if (depth > MAX_DEPTH || names.size() > MAX_NAMES) {
-                throw new XMLStreamException(tooLarge());
-            }
-            return event;
+        }) {
+            parse(new InputSource(bytes));
         }
     }
 
-    private final class LimitedInput extends FilterInputStream {
-
-        private int sinceElement;
-
-        private LimitedInput(InputStream unpacked) {
-            super(unpacked);
+    private static void require(boolean isWithinLimit) throws UnreadableTable {
+        if (!isWithinLimit) {
+            throw new UnreadableTable(Kind.TOO_LARGE, "");
         }
+    }
 
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-        }
+    /// The number of characters since the current cell or shared string began.
+    final int cellLength() {
+        return cellLength;
+    }
 
-        @Override
-        public int read(byte[] bytes, int from, int length) throws IOException {
-            int read = super.read(bytes, from, length);
-            for (int i = from; i < from + read; i++) {
-                sinceElement = bytes[i] == '<' ? 0 : sinceElement + 1;
-                if (sinceElement > MAX_BYTES_BETWEEN_TAGS) {
-                    throw tooLarge();
-                }
-            }
-            remainingBytes -= Math.max(read, 0);
-            if (remainingBytes < 0) {
-                throw tooLarge();
-            }
-            return read;
+    /// POI's handlers know only the usual namespace, and not that of Strict Open XML.
+    @Override
+    public final void startElement(String uri, String element, String prefixed, Attributes attributes)
+            throws SAXException {
+        bytesSinceTag = 0;
+        cellLength = element.equals("c") || element.equals("si") ? 0 : cellLength;
+        names.add(prefixed);
+        for (int i = 0; i < attributes.getLength(); i++) {
+            names.add(attributes.getQName(i));
         }
+        try {
+            begin(element, attributes);
+        } catch (UnreadableTable unreadable) {
+            throw new SAXException(unreadable);
+        }
+        // POI would reserve memory for as many shared strings as the attributes of "sst" announce.
+        super.startElement(
+                XSSFRelation.NS_SPREADSHEETML,
+                element,
+                prefixed,
+                element.equals("sst") ? new AttributesImpl() : attributes);
+    }
+
+    @Override
+    public final void endElement(String uri, String element, String prefixed) throws SAXException {
+        super.endElement(XSSFRelation.NS_SPREADSHEETML, element, prefixed);
+        try {
+            end(element);
+        } catch (UnreadableTable unreadable) {
+            throw new SAXException(unreadable);
+        }
+    }
+
+    @Override
+    public void characters(char[] letters, int from, int length) throws SAXException {
+        cellLength += length;
+        super.characters(letters, from, length);
+    }
+
+    @Override
+    public final void startPrefixMapping(String prefix, String uri) {
+        names.add(prefix + ' ' + uri);
+    }
+
+    @Override
+    public final void processingInstruction(String target, String data) {
+        names.add(target);
     }
 }

@@ -6,7 +6,13 @@ import java.util.regex.Pattern;
 /// Cleans the text of cells.
 public final class Cells {
 
+    /// The text of a formula whose result the workbook does not have.
+    public static final String UNCALCULATED = "#FORMULA!";
+
     private static final String FORMULAS = "=+-@";
+
+    /// Matches the apostrophe with which Yike's exports guard a formula inside a cell.
+    private static final Pattern INNER_GUARD = Pattern.compile("(?<=[;\\t\\r\\n])'(?=[ \"]*[=+\\-@])");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("NaN|nan|NULL|null|None|undefined|<NA>|N/A|"
             + "#(?:N/[AD]|NV|NAME\\?|NOME\\?|(?:REF|VALUE|VALOR|DIV/0|NULL|NULO|NUM|NÚM|SPILL|CALC)!)");
@@ -46,6 +52,9 @@ public final class Cells {
             return "";
         }
         String text = cell.substring(from, to);
+        if (text.lastIndexOf('\'') > 0) {
+            text = INNER_GUARD.matcher(text).replaceAll("");
+        }
         if (text.startsWith("=\"") && text.endsWith("\"") && text.length() > 2) {
             return normal(text.substring(2, text.length() - 1)).strip();
         }

@@ -1,6 +1,5 @@
 package io.yike.tables;
 
-import java.nio.charset.Charset;
 import java.text.DecimalFormatSymbols;
 import java.time.chrono.IsoChronology;
 import java.time.format.DateTimeFormatterBuilder;
@@ -12,22 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /// A country's spreadsheet conventions, used where a file's own content is ambiguous.
-/// @param codePage the encoding in which Excel saves plain CSV files in that country
-public record Conventions(DecimalMark decimalMark, DateOrder dateOrder, Charset codePage) {
-
-    static final Charset GB18030 = Charset.forName("GB18030");
-    static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-
-    private static final Map<String, String> COUNTRIES_BY_CODE_PAGE = Map.of(
-            "GB18030", "CN",
-            "Big5", "TW HK MO",
-            "windows-31j", "JP",
-            "x-windows-949", "KR",
-            "windows-1250", "PL CZ SK HU SI HR RO BA AL",
-            "windows-1251", "RU UA BY BG MK KZ",
-            "windows-1253", "GR CY",
-            "windows-1254", "TR",
-            "windows-1257", "EE LV LT");
+public record Conventions(DecimalMark decimalMark, DateOrder dateOrder) {
 
     private static final Map<String, Conventions> BY_COUNTRY = new ConcurrentHashMap<>();
 
@@ -60,12 +44,7 @@ public record Conventions(DecimalMark decimalMark, DateOrder dateOrder, Charset 
                                         locales, locale -> datePattern(locale).startsWith("M"))
                         ? DateOrder.MONTH
                         : DateOrder.YEAR;
-        Charset codePage = COUNTRIES_BY_CODE_PAGE.entrySet().stream()
-                .filter(page -> page.getValue().contains(country))
-                .map(page -> Charset.forName(page.getKey()))
-                .findAny()
-                .orElse(WINDOWS_1252);
-        return new Conventions(hasComma ? DecimalMark.COMMA : DecimalMark.POINT, order, codePage);
+        return new Conventions(hasComma ? DecimalMark.COMMA : DecimalMark.POINT, order);
     }
 
     private static boolean holdsForMost(List<Locale> locales, Predicate<Locale> test) {

@@ -117,6 +117,11 @@ public record Figure(BigDecimal value, boolean isMoney, String sign) {
                 : Optional.of(point ? DecimalMark.POINT : DecimalMark.COMMA);
     }
 
+    /// Gives a number such as 1.234 a fourth decimal, so that it is not read as thousands.
+    static String unambiguous(String number) {
+        return isAmbiguous(number.startsWith("-") ? number.substring(1) : number) ? number + "0" : number;
+    }
+
     static boolean isAmbiguous(String digits) {
         return AMBIGUOUS.matcher(digits).matches();
     }

@@ -206,9 +206,9 @@ final class JsonFile {
     }
 
     private int column(List<String> path) {
-        return columns.size() < SheetRecords.KEPT_COLUMNS
+        return columns.size() < PackedWorkbook.KEPT_COLUMNS
                 ? columns.computeIfAbsent(path, _ -> columns.size())
-                : columns.getOrDefault(path, SheetRecords.KEPT_COLUMNS);
+                : columns.getOrDefault(path, PackedWorkbook.KEPT_COLUMNS);
     }
 
     /// A column's heading is its property's name, or its whole path if another column has that name.

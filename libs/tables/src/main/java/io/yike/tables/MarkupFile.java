@@ -3,12 +3,14 @@ package io.yike.tables;
 import io.yike.tables.PackedWorkbook.Grid;
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,12 +26,14 @@ final class MarkupFile {
             Pattern.compile("(?:charset|encoding)\\s{0,9}=[\\s\"']{0,9}(\\w[\\w-]{0,40})", Pattern.CASE_INSENSITIVE);
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{0,20}\\.?[0-9]{1,20}(?:[Ee][+-]?[0-9]{1,3})?");
     private static final Pattern WHOLE = Pattern.compile("[0-9]{1,7}");
+    private static final Pattern TIME_OR_PERCENT = Pattern.compile("[0-9]{1,2}:[0-9]{2}.{0,9}|.{1,20}%");
     private static final Pattern LEADING_ZEROS = Pattern.compile("0[0-9]+");
 
     /// A merged cell ends with the group of its rows.
     private static final Set<String> ROW_GROUPS = Set.of("thead", "tbody", "tfoot");
 
     private static final int LONGEST_NAME = 255;
+    private static final int HEAD_BYTES = 1 << 16;
 
     private final PackedWorkbook workbook = new PackedWorkbook();
     private final CellStyles styles = new CellStyles();
@@ -41,23 +45,24 @@ final class MarkupFile {
     private int row;
 
     /// For each column, the first row that no merged cell from above covers.
-    private final int[] firstFreeRows = new int[SheetRecords.KEPT_COLUMNS];
+    private final int[] firstFreeRows = new int[PackedWorkbook.KEPT_COLUMNS];
 
     private MarkupFile() throws UnreadableTable {}
 
-    /// Returns the file's encoding. The one that the markup names only decides between code pages, because templates
-    /// name one whatever the program writes.
-    static Charset encoding(Path path, String beginning, Charset detected, ReadOptions options) throws IOException {
-        Matcher named = CHARSET.matcher(beginning);
-        if (options.encoding() != null || detected.name().startsWith("UTF") || !named.find()) {
-            return detected;
+    /// Returns the options with the encoding that the file names, if it is markup. Templates name a Western one
+    /// whatever the program writes.
+    static ReadOptions withNamedEncoding(Path path, ReadOptions options) throws IOException {
+        String head;
+        try (InputStream bytes = Files.newInputStream(path)) {
+            head = new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
         }
-        String name = String.valueOf(named.group(1));
-        Charset declared = Objects.requireNonNull(Charset.forName(name, detected));
-        boolean isDefault = declared.name().matches("ISO-8859-1|US-ASCII|windows-1252");
-        return isDefault
-                ? detected
-                : TextFile.detect(path, declared, options.conventions().codePage());
+        Matcher named = CHARSET.matcher(head);
+        Charset declared = head.stripLeading().startsWith("<") && named.find()
+                ? Charset.forName(String.valueOf(named.group(1)), null)
+                : null;
+        return declared == null || declared.name().matches("ISO-8859-1|windows-1252")
+                ? options
+                : options.declaring(declared);
     }
 
     /// Reads the file.
@@ -107,8 +112,9 @@ final class MarkupFile {
             // Excel saves the exact value beside the shown one, which may be 6.90123E+12.
             String exact = cell.attr("x:num");
             String shown = cell.text();
-            if (NUMBER.matcher(exact).matches()) {
-                String number = SheetRecords.number(exact);
+            if (NUMBER.matcher(exact).matches()
+                    && !TIME_OR_PERCENT.matcher(shown).matches()) {
+                String number = CellStyles.number(exact);
                 grid.number(row, column, number, LEADING_ZEROS.matcher(shown).matches() ? shown : number);
             } else {
                 grid.text(row, column, shown);
@@ -165,7 +171,7 @@ final class MarkupFile {
                 }
             }
             grid.merge(row, row + whole(attribute(cell, "MergeDown")), column);
-            column = Math.min(column + 1 + whole(attribute(cell, "MergeAcross")), SheetRecords.KEPT_COLUMNS);
+            column = Math.min(column + 1 + whole(attribute(cell, "MergeAcross")), PackedWorkbook.KEPT_COLUMNS);
         }
         row++;
     }
@@ -174,8 +180,7 @@ final class MarkupFile {
         String type = attribute(data, "Type");
         String text = data.wholeText().strip();
         if (type.equals("Number") && NUMBER.matcher(text).matches()) {
-            String number = SheetRecords.number(text);
-            grid.number(row, column, number, styles.apply(style, number));
+            styles.put(grid, row, column, style, text);
         } else {
             grid.text(row, column, type.equals("Boolean") ? String.valueOf(text.equals("1")) : text);
         }

@@ -64,7 +64,7 @@ final class MergedRecords implements Records {
                 activeMerges.put(span.column, new ActiveMerge(span.last, cells.get(span.column)));
             }
         }
-        return new Line(line.number(), cells, null);
+        return new Line(line.number(), cells, null, line.exact());
     }
 
     @Override

@@ -2,20 +2,34 @@ package io.yike.tables;
 
 import io.yike.tables.MergedRecords.Span;
 import io.yike.tables.UnreadableTable.Kind;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A workbook whose cells are packed into memory, within the limit of [SharedTexts]. It serves the formats that cannot
-/// be streamed sheet by sheet and row by row: some POS systems write an `.xls` file column by column.
+/// A workbook whose cells are packed into memory, within the limit of [SharedTexts]. The cells may come in any
+/// order: some POS systems write an `.xls` file column by column.
 ///
 /// Cells that arrive one after another for the same row form a run, which is stored as one string. In a run, each cell
 /// has three characters for its column, type and length, followed by its value.
 final class PackedWorkbook implements Workbook {
+
+    /// The maximum length of a row in characters.
+    static final int MAX_ROW_LENGTH = 16_384;
+
+    /// The number of columns that are read. Later ones are skipped, so that a value in a sheet's last column does
+    /// not make every row huge.
+    static final int KEPT_COLUMNS = 256;
+
+    private static final int MAX_ROWS = 1_048_576;
 
     /// A file in row order has one run per row, and one in column order has one per cell.
     private static final int MAX_RUNS = 1 << 22;
@@ -30,6 +44,7 @@ final class PackedWorkbook implements Workbook {
     private final SharedTexts texts = new SharedTexts();
     private final List<Sheet> sheets = new ArrayList<>();
     private UnaryOperator<String> decoder = UnaryOperator.identity();
+    private @Nullable Charset encoding;
     private int sharedCount;
     private int gridCount;
     private int runCount;
@@ -44,9 +59,16 @@ final class PackedWorkbook implements Workbook {
         sharedCount++;
     }
 
-    /// Sets how texts are decoded, for a format whose encoding is known only after all cells have been read.
-    void decodeWith(UnaryOperator<String> textDecoder) {
-        decoder = textDecoder;
+    /// Sets the encoding of texts that were added with one character for each byte. It may be known only after all
+    /// cells have been read.
+    void decodeAs(Charset codePage) {
+        encoding = codePage;
+        decoder = text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), codePage);
+    }
+
+    @Override
+    public @Nullable Charset encoding() {
+        return encoding;
     }
 
     Grid newGrid() throws UnreadableTable {
@@ -61,7 +83,9 @@ final class PackedWorkbook implements Workbook {
         grid.endRun();
         Arrays.sort(grid.runs, 0, grid.size);
         sheets.add(new Sheet(
-                name, isForm -> isForm ? new MergedRecords(new GridRecords(grid), grid.spans) : new GridRecords(grid)));
+                decoder.apply(name),
+                isForm -> isForm ? new MergedRecords(new GridRecords(grid), grid.spans) : new GridRecords(grid),
+                grid.uncalculatedLines));
     }
 
     @Override
@@ -78,6 +102,7 @@ final class PackedWorkbook implements Workbook {
     final class Grid {
 
         private final List<Span> spans = new ArrayList<>();
+        private final Map<Integer, Long> uncalculatedLines = new HashMap<>();
         private final StringBuilder run = new StringBuilder();
         private int rowOfRun;
         private int endedSpans;
@@ -107,8 +132,16 @@ final class PackedWorkbook implements Workbook {
             put(row, column, NUMBER, formatted.equals(number) ? number : number + ' ' + formatted);
         }
 
+        /// Adds a formula whose result the file does not have.
+        void uncalculated(int row, int column) throws UnreadableTable {
+            if (column < KEPT_COLUMNS) {
+                text(row, column, Cells.UNCALCULATED);
+                uncalculatedLines.put(column, row + 1L);
+            }
+        }
+
         void merge(int firstRow, int lastRow, int column) {
-            if (lastRow > firstRow && spanCount < MAX_MERGED_RANGES) {
+            if (lastRow > firstRow && column >= 0 && spanCount < MAX_MERGED_RANGES) {
                 spanCount++;
                 spans.add(new Span(firstRow + 1L, lastRow + 1L, column));
             }
@@ -122,14 +155,17 @@ final class PackedWorkbook implements Workbook {
         }
 
         private void put(int row, int column, char type, String value) throws UnreadableTable {
-            if (row >= SheetRecords.MAX_ROWS) {
+            if (row < 0 || column < 0) {
+                throw new UnreadableTable(Kind.DAMAGED_WORKBOOK, "");
+            }
+            if (row >= MAX_ROWS) {
                 throw new UnreadableTable(Kind.TOO_LARGE, "");
             }
-            if (value.isEmpty() || column >= SheetRecords.KEPT_COLUMNS) {
+            if (value.isEmpty() || column >= KEPT_COLUMNS) {
                 return;
             }
-            int length = Math.min(value.length(), SheetRecords.MAX_ROW_LENGTH + 1);
-            if (row != rowOfRun || run.length() + length > SheetRecords.MAX_ROW_LENGTH) {
+            int length = Math.min(value.length(), MAX_ROW_LENGTH + 1);
+            if (row != rowOfRun || run.length() + length > MAX_ROW_LENGTH) {
                 endRun();
             }
             rowOfRun = row;
@@ -149,7 +185,7 @@ final class PackedWorkbook implements Workbook {
             texts.add(run.toString());
             runs[size++] = (long) rowOfRun << Integer.SIZE | (sharedCount + runCount++);
             run.setLength(0);
-            if (run.capacity() > SheetRecords.KEPT_COLUMNS * CELL_HEADER) {
+            if (run.capacity() > KEPT_COLUMNS * CELL_HEADER) {
                 run.trimToSize();
             }
         }
@@ -183,11 +219,12 @@ final class PackedWorkbook implements Workbook {
             }
             int row = grid.rowOf(nextRun);
             List<String> cells = new ArrayList<>();
+            Set<Integer> exact = new HashSet<>();
             int letters = 0;
             for (; nextRun < grid.size && grid.rowOf(nextRun) == row; nextRun++) {
                 String run = texts.get((int) grid.runs[nextRun]);
                 int at = 0;
-                while (at < run.length() && letters <= SheetRecords.MAX_ROW_LENGTH) {
+                while (at < run.length() && letters <= MAX_ROW_LENGTH) {
                     int column = run.charAt(at);
                     int end = at + CELL_HEADER + run.charAt(at + 2);
                     String cell = cell(column, run.charAt(at + 1), run.substring(at + CELL_HEADER, end));
@@ -197,13 +234,16 @@ final class PackedWorkbook implements Workbook {
                     if (column < cells.size()) {
                         cells.set(column, cell);
                     }
+                    if (run.charAt(at + 1) == NUMBER && cell.indexOf('.') == cell.length() - 4) {
+                        exact.add(column);
+                    }
                     letters += cell.length();
                     at = end;
                 }
             }
-            return letters > SheetRecords.MAX_ROW_LENGTH
+            return letters > MAX_ROW_LENGTH
                     ? new Line(row + 1L, List.of(), RowFlaw.TOO_LONG)
-                    : new Line(row + 1L, cells, null);
+                    : new Line(row + 1L, cells, null, Set.copyOf(exact));
         }
 
         private String cell(int column, char type, String value) {
@@ -211,11 +251,12 @@ final class PackedWorkbook implements Workbook {
                 return texts.get(Integer.parseInt(value));
             }
             if (type == TEXT) {
-                return value.length() > SheetRecords.MAX_ROW_LENGTH ? value : decoder.apply(value);
+                return value.length() > MAX_ROW_LENGTH ? value : decoder.apply(value);
             }
             int space = value.indexOf(' ');
             return numberColumns.contains(column)
-                    ? SheetRecords.unambiguous(space < 0 ? value : value.substring(0, space), decimalMark)
+                    ? Figure.unambiguous(space < 0 ? value : value.substring(0, space))
+                            .replace('.', decimalMark.symbol())
                     : value.substring(space + 1);
         }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// How to read one file: the country's conventions, and the choices of the user who uploads it.
 ///
-/// @param declared the encoding in the request's content type, which is often wrong; the content overrules it
+/// @param declared the encoding in the request's content type, or the one that the file names
 /// @param encoding chosen by the user; null to detect it
 /// @param decimalMark chosen by the user; null to detect it
 /// @param columns chosen by the user, by position: a field, [#IGNORE] or [#AUTO]. Unless the list is empty, a file

@@ -22,5 +22,11 @@ interface Records extends Closeable {
     ///
     /// @param number the line number at which it begins, counted from 1
     /// @param flaw null if the line was parsed without error
-    record Line(long number, List<String> cells, @Nullable RowFlaw flaw) {}
+    /// @param exact see [TableRow]
+    record Line(long number, List<String> cells, @Nullable RowFlaw flaw, Set<Integer> exact) {
+
+        Line(long number, List<String> cells, @Nullable RowFlaw flaw) {
+            this(number, cells, flaw, Set.of());
+        }
+    }
 }

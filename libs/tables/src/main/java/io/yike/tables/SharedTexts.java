@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A workbook's shared string table. Strings are packed as UTF-8 into byte arrays, so a million names have almost no
+/// A workbook's shared strings and cells. Strings are packed as UTF-8 into byte arrays, so a million names have almost
+/// no
 /// memory overhead.
 final class SharedTexts {
 
@@ -17,7 +18,7 @@ final class SharedTexts {
     /// A string's offset, and its entry in the index of a [PackedWorkbook].
     private static final int BYTES_PER_TEXT = Integer.BYTES + Long.BYTES;
     /// The memory limit, which is enough for a million items with distinct barcodes and names.
-    private static final long MAX_BYTES = 64L << 20;
+    private static final long MAX_BYTES = 128L << 20;
 
     private final List<byte[]> pages = new ArrayList<>();
     private final MemoryBudget.Holding memory = MemoryBudget.holding();

@@ -3,6 +3,7 @@ package io.yike.tables;
 import io.yike.tables.HeadingSearch.Found;
 import io.yike.tables.Records.Line;
 import io.yike.tables.TableReading.Column;
+import io.yike.tables.TableSource.Format;
 import io.yike.tables.TableSource.Part;
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.Closeable;
@@ -63,6 +64,9 @@ public final class Table implements Closeable {
         this.columns = columns;
         this.options = options;
         this.parts = new ArrayDeque<>(source.parts());
+        for (Part part : parts) {
+            requireCalculated(part);
+        }
         Part first = parts.remove();
         this.heading = heading(first.found());
         this.firstHeading = heading;
@@ -85,6 +89,11 @@ public final class Table implements Closeable {
 
     public Heading heading() {
         return heading;
+    }
+
+    /// Whether the file is an `.xlsx` or `.xls` workbook, and no text with such a name.
+    public boolean isWorkbook() {
+        return source.format() == Format.WORKBOOK;
     }
 
     /// Returns the decimal mark: the user's choice, or else the one detected in the file, or else the country's.
@@ -124,7 +133,7 @@ public final class Table implements Closeable {
         Charset encoding = source.encoding();
         return new TableReading(
                 encoding == null ? null : encoding.name(),
-                encoding == null ? List.of() : TextFile.choices(encoding, options.conventions()),
+                encoding == null ? List.of() : TextFile.choices(encoding),
                 decimalMark.wireValue(),
                 source.parts().getFirst().found().line(),
                 columns.fields(),
@@ -156,6 +165,19 @@ public final class Table implements Closeable {
         Heading assigned = found.heading().assigning(options.columns(), columns);
         ignored.addAll(assigned.ignored());
         return assigned;
+    }
+
+    private void requireCalculated(Part part) throws UnreadableTable {
+        for (int place : part.found()
+                .heading()
+                .assigning(options.columns(), columns)
+                .places()
+                .values()) {
+            long line = part.uncalculatedLines().getOrDefault(place, 0L);
+            if (line > part.found().line()) {
+                throw UnreadableTable.atLine(Kind.UNCALCULATED_FORMULA, line);
+            }
+        }
     }
 
     private Records begin(Part part) throws IOException {
@@ -250,7 +272,7 @@ public final class Table implements Closeable {
         RowFlaw flaw = line.flaw();
         int width = heading.texts().size();
         if (flaw == null
-                && source.isDelimited()
+                && source.format() == Format.DELIMITED
                 && cells.size() > width
                 && cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())) {
             flaw = RowFlaw.TOO_MANY_CELLS;
@@ -263,7 +285,7 @@ public final class Table implements Closeable {
                 }
             });
         }
-        return new TableRow(rowsOfEarlierSheets + line.number(), cells, fields, flaw);
+        return new TableRow(rowsOfEarlierSheets + line.number(), cells, fields, flaw, line.exact());
     }
 
     @Override

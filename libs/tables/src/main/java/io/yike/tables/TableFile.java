@@ -2,6 +2,7 @@ package io.yike.tables;
 
 import io.yike.memory.MemoryBudget;
 import io.yike.tables.HeadingSearch.Found;
+import io.yike.tables.TableSource.Format;
 import io.yike.tables.TableSource.Part;
 import java.io.Closeable;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class TableFile implements Closeable {
                             .limit(MAX_COLUMNS)
                             .map(cell -> Cells.cut(Cells.clean(cell), LONGEST_CELL))
                             .toList();
-                    TableRow row = new TableRow(line.number(), cells, Map.of(), null);
+                    TableRow row = new TableRow(line.number(), cells, Map.of(), null, line.exact());
                     if (!isSampled.test(row)) {
                         continue;
                     }
@@ -73,7 +74,7 @@ public final class TableFile implements Closeable {
                             && !cells.stream().allMatch(String::isEmpty)) {
                         sampleMemory.add(row.heapBytes());
                         rows.add(row);
-                        width = source.isDelimited() ? width : Math.max(width, cells.size());
+                        width = source.format() == Format.DELIMITED ? width : Math.max(width, cells.size());
                     }
                 }
             }
@@ -92,9 +93,13 @@ public final class TableFile implements Closeable {
         for (int sheet : sheets) {
             Part part = source.parts().get(sheet);
             Heading heading = new Heading(part.found().heading().texts(), places);
-            parts.add(new Part(part.name(), new Found(heading, part.found().line(), null, 0), part.rows()));
+            parts.add(new Part(
+                    part.name(),
+                    new Found(heading, part.found().line(), null, 0),
+                    part.rows(),
+                    part.uncalculatedLines()));
         }
-        return new Table(new TableSource(parts, source.encoding(), source.isDelimited(), () -> {}), columns, options);
+        return new Table(new TableSource(parts, source.encoding(), source.format(), () -> {}), columns, options);
     }
 
     @Override

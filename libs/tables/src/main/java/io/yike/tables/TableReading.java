@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// How a file was read, for the preview of an import. The API uses the same field names.
-/// @param encoding the file's encoding; null for a workbook
+/// @param encoding the file's encoding; null for a workbook that stores Unicode
 /// @param encodings the encodings that the user can choose instead
 /// @param decimalMark `point` or `comma`
 /// @param headingLine the header's line number, counted from 1; 0 if the file has no header

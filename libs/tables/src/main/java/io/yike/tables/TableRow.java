@@ -3,6 +3,7 @@ package io.yike.tables;
 import io.yike.memory.MemoryBudget;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A row that is not blank.
@@ -11,17 +12,23 @@ import org.jspecify.annotations.Nullable;
 /// @param cells all cells, in the order of the header
 /// @param fields the values of the known columns, without blank ones
 /// @param flaw null if the row was parsed without error
+/// @param exact the positions of a workbook's numeric cells with three decimals, whose point groups no thousands
 public record TableRow(
         long line,
         List<String> cells,
         Map<String, String> fields,
-        @Nullable RowFlaw flaw) {
+        @Nullable RowFlaw flaw,
+        Set<Integer> exact) {
 
     // The memory of a row, of each filled cell beside its characters, and of each field. A row and a field include the
     // record that an import makes of them.
     private static final int ROW_BYTES = 400;
     private static final int CELL_BYTES = 48;
     private static final int FIELD_BYTES = 80;
+
+    public TableRow(long line, List<String> cells, Map<String, String> fields, @Nullable RowFlaw flaw) {
+        this(line, cells, fields, flaw, Set.of());
+    }
 
     /// Counts this row against the [MemoryBudget] until the import ends, and returns it. Code that keeps rows calls it.
     public TableRow held() {
@@ -46,5 +53,10 @@ public record TableRow(
     /// Returns the cell at a position from 0; empty if the row is shorter.
     public String cell(int place) {
         return place < cells.size() ? cells.get(place) : "";
+    }
+
+    /// Returns a cell for [Figure] to read. A workbook's number then has its value with either decimal mark.
+    public String figureCell(int place) {
+        return exact.contains(place) ? Figure.unambiguous(cell(place)) : cell(place);
     }
 }

@@ -7,24 +7,24 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
-import java.io.StringReader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /// A file whose kind, encoding, separator, sheets and headings have been detected.
 ///
 /// @param parts the text, or the sheets to read; never empty
-/// @param encoding null for a binary workbook
-/// @param isDelimited whether separators divide the cells, so that a stray one shifts them
-record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelimited, Closeable file)
-        implements Closeable {
+/// @param encoding null for a workbook that stores Unicode
+record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, Closeable file) implements Closeable {
 
     // The first four bytes of each binary format.
     private static final String ZIP = "504b0304";
@@ -34,8 +34,18 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
     private static final int FIRST_LETTERS = 1 << 16;
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|', '\uFF0C', '\uFF1B');
 
+    enum Format {
+        /// Separators divide the cells, so that a stray one shifts them.
+        DELIMITED,
+        /// HTML, XML or JSON.
+        STRUCTURED,
+        WORKBOOK
+    }
+
     /// A text file or a sheet, with the position of its header.
-    record Part(String name, Found found, Opening rows) {}
+    ///
+    /// @param uncalculatedLines see [Sheet]
+    record Part(String name, Found found, Opening rows, Map<Integer, Long> uncalculatedLines) {}
 
     /// Opens the rows from the first one, any number of times.
     @FunctionalInterface
@@ -55,57 +65,61 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
         String signature = HexFormat.of().formatHex(first);
         Workbook workbook;
         if (signature.equals(ZIP)) {
-            workbook = XlsxWorkbook.open(path);
+            workbook = XlsxFile.read(path);
         } else if (signature.equals(COMPOUND_FILE)) {
-            workbook = XlsFile.readCompound(path, options.conventions());
+            workbook = XlsFile.readCompound(path, options);
         } else if (XLS_RECORDS.matcher(signature).matches()) {
-            workbook = XlsFile.readBare(path, options.conventions());
+            workbook = XlsFile.readBare(path, options);
         } else {
             return text(path, columns, options, takesAnyTable);
         }
-        return workbook(path, workbook, null, columns, options, takesAnyTable);
+        return workbook(path, workbook, workbook.encoding(), Format.WORKBOOK, columns, options, takesAnyTable);
     }
 
     private static TableSource text(Path path, Columns columns, ReadOptions options, boolean takesAnyTable)
             throws IOException {
-        Charset encoding = TextFile.encoding(path, options);
+        Charset encoding = TextFile.encoding(path, MarkupFile.withNamedEncoding(path, options));
         char[] letters = new char[FIRST_LETTERS];
-        int count = 0;
+        String beginning;
         try (Reader reader = TextFile.read(path, encoding)) {
-            for (int read = 0; read >= 0 && count < letters.length; count += Math.max(read, 0)) {
-                read = reader.read(letters, count, letters.length - count);
-            }
+            beginning = new String(letters, 0, IOUtils.read(reader, letters));
         }
-        String beginning = new String(letters, 0, count);
-        if (beginning.stripLeading().startsWith("<")) {
-            Charset named = MarkupFile.encoding(path, beginning, encoding, options);
-            return workbook(path, MarkupFile.read(path, named, beginning), named, columns, options, takesAnyTable);
-        }
-        if (JsonFile.beginsLikeJson(beginning)) {
-            return workbook(path, JsonFile.read(path, encoding), encoding, columns, options, takesAnyTable);
+        boolean isMarkup = beginning.stripLeading().startsWith("<");
+        if (isMarkup || JsonFile.beginsLikeJson(beginning)) {
+            Workbook workbook = isMarkup ? MarkupFile.read(path, encoding, beginning) : JsonFile.read(path, encoding);
+            return workbook(path, workbook, encoding, Format.STRUCTURED, columns, options, takesAnyTable);
         }
         Part foundByNames = null;
         Part foundByShape = null;
         for (char separator : SEPARATORS) {
-            HeadingSearch search = new HeadingSearch(new TextRecords(new StringReader(beginning), separator), columns);
-            Opening rows = () -> new TextRecords(TextFile.read(path, encoding), separator);
+            HeadingSearch search = new HeadingSearch(TextRecords.trying(beginning, separator), columns);
+            Opening rows = () -> TextRecords.of(TextFile.read(path, encoding), separator);
             Found found = takesAnyTable ? null : search.byNames();
             if (found != null && (foundByNames == null || found.isBetterThan(foundByNames.found()))) {
-                foundByNames = new Part("", found, rows);
+                foundByNames = new Part("", found, rows, Map.of());
             }
             // In a tie, a later separator beats the comma, which may be the decimal mark.
             Found guessed =
                     takesAnyTable ? search.byNamesOrContent() : options.assignsColumns() ? search.byShape() : null;
             if (guessed != null
                     && (foundByShape == null || !foundByShape.found().isBetterThan(guessed))) {
-                foundByShape = new Part("", guessed, rows);
+                foundByShape = new Part("", guessed, rows, Map.of());
             }
         }
-        return new TableSource(
-                choose(foundByNames == null ? List.of() : List.of(foundByNames), foundByShape),
-                encoding,
-                true,
-                () -> {});
+        List<Part> parts = choose(foundByNames == null ? List.of() : List.of(foundByNames), foundByShape);
+        requireParsable(parts.getFirst());
+        return new TableSource(parts, encoding, Format.DELIMITED, () -> {});
+    }
+
+    /// Parses the whole text, so that a stray quote is found before any row has taken effect.
+    private static void requireParsable(Part text) throws IOException {
+        try (Records records = text.rows().open()) {
+            for (Records.Line line = records.next(); line != null; line = records.next()) {
+                if (line.number() >= text.found().line()) {
+                    records.expect(text.found().heading().texts().size(), Set.of(), DecimalMark.POINT);
+                }
+            }
+        }
     }
 
     /// Chooses between headers found by column names and one found by the table's shape. The shape wins if fewer
@@ -125,6 +139,7 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
             Path path,
             Workbook workbook,
             @Nullable Charset encoding,
+            Format format,
             Columns columns,
             ReadOptions options,
             boolean takesAnyTable)
@@ -141,7 +156,8 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
                 }
                 if (takesAnyTable) {
                     Optional.ofNullable(search.byNamesOrContent())
-                            .ifPresent(table -> foundByNames.add(new Part(sheet.name(), table, rows)));
+                            .ifPresent(table ->
+                                    foundByNames.add(new Part(sheet.name(), table, rows, sheet.uncalculatedLines())));
                     continue;
                 }
                 Found found = search.byNames();
@@ -151,11 +167,11 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
                     if (found.isBetterThan(best)) {
                         foundByNames.clear();
                     }
-                    foundByNames.add(new Part(sheet.name(), found, rows));
+                    foundByNames.add(new Part(sheet.name(), found, rows, sheet.uncalculatedLines()));
                 }
                 Found guessed = foundByShape == null && options.assignsColumns() ? search.byShape() : null;
                 if (guessed != null) {
-                    foundByShape = new Part(sheet.name(), guessed, rows);
+                    foundByShape = new Part(sheet.name(), guessed, rows, sheet.uncalculatedLines());
                 }
             }
             List<Part> parts = choose(foundByNames, foundByShape);
@@ -164,7 +180,7 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, boolean isDelim
                         Kind.SEVERAL_SHEETS,
                         parts.getFirst().name() + ", " + parts.getLast().name());
             }
-            return new TableSource(parts, encoding, false, workbook);
+            return new TableSource(parts, encoding, format, workbook);
         } catch (IOException | RuntimeException failure) {
             workbook.close();
             throw failure;

@@ -1,39 +1,73 @@
 package io.yike.tables;
 
-import static io.yike.tables.Conventions.GB18030;
-import static io.yike.tables.Conventions.WINDOWS_1252;
-
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mozilla.universalchardet.UniversalDetector;
 
-/// Text files in the encodings that spreadsheets save. The encoding comes from the user's choice, a byte order
-/// mark, the content, the declared charset and the country, in that order.
+/// Text files in the encodings that spreadsheets save.
 public final class TextFile {
 
     private static final int BYTE_ORDER_MARK = 0xFEFF;
     private static final int BUFFER = 1 << 16;
 
+    private static final List<String> COMMON = List.of(
+            "UTF-8",
+            "UTF-16LE",
+            "UTF-16BE",
+            "GB18030",
+            "x-windows-950",
+            "windows-31j",
+            "EUC-JP",
+            "x-windows-949",
+            "x-windows-874",
+            "windows-1250",
+            "windows-1251",
+            "windows-1252",
+            "windows-1253",
+            "windows-1254",
+            "windows-1255",
+            "windows-1256",
+            "windows-1257",
+            "windows-1258",
+            "IBM850",
+            "x-MacRoman");
+
+    /// Programs write the larger character set under the smaller one's name.
+    private static final Map<String, String> SUPERSETS = Map.of(
+            "US-ASCII", "UTF-8",
+            "GB2312", "GB18030",
+            "GBK", "GB18030",
+            "Big5", "x-windows-950",
+            "Shift_JIS", "windows-31j",
+            "EUC-KR", "x-windows-949",
+            "TIS-620", "x-windows-874");
+
     private TextFile() {}
 
-    /// Opens the file as text, skipping a byte order mark. An invalid byte becomes U+FFFD.
-    /// @throws UnreadableTable if the file is not text
+    /// Opens the file as text, skipping a byte order mark.
+    ///
+    /// @throws UnreadableTable if the file does not decode
     public static Reader open(Path file, ReadOptions options) throws IOException {
         return read(file, encoding(file, options));
     }
 
     static Reader read(Path file, Charset encoding) throws IOException {
-        Reader reader = new BufferedReader(new InputStreamReader(Files.newInputStream(file), encoding), BUFFER);
+        BufferedReader reader = Files.newBufferedReader(file, encoding);
         reader.mark(1);
         if (reader.read() != BYTE_ORDER_MARK) {
             reader.reset();
@@ -42,80 +76,61 @@ public final class TextFile {
     }
 
     /// The encodings to offer to a user who sees wrong letters.
-    static List<String> choices(Charset used, Conventions conventions) {
-        return Stream.of(used, StandardCharsets.UTF_8, conventions.codePage(), WINDOWS_1252, GB18030)
-                .map(Charset::name)
-                .distinct()
-                .sorted()
-                .toList();
+    static List<String> choices(Charset used) {
+        return Stream.concat(COMMON.stream(), Stream.of(used.name())).distinct().toList();
     }
 
+    /// Returns the file's encoding, in which the whole file decodes.
     static Charset encoding(Path file, ReadOptions options) throws IOException {
-        String chosen = options.encoding();
-        if (chosen == null) {
-            return detect(file, options.declared(), options.conventions().codePage());
-        }
-        try {
-            return Charset.forName(chosen);
-        } catch (IllegalArgumentException unknown) {
-            throw new UnreadableTable(Kind.UNKNOWN_ENCODING, chosen);
-        }
+        Charset encoding = choose(options, UniversalDetector.detectCharset(file));
+        requireDecodable(file, encoding);
+        return encoding;
     }
 
-    /// Detects the file's encoding. It scans the whole file, because the first non-ASCII character may be at the
-    /// end.
-    static Charset detect(Path file, @Nullable Charset declared, Charset local) throws IOException {
-        EncodingStatistics statistics = new EncodingStatistics();
-        try (InputStream bytes = Files.newInputStream(file)) {
-            byte[] buffer = new byte[BUFFER];
-            for (int count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {
-                statistics.add(buffer, count);
+    /// The user's choice comes first, and then a declared code page. Programs declare an encoding whatever they write,
+    /// so a declaration only decides between code pages.
+    ///
+    /// @param detected the detector's result, which is null if it has none
+    static Charset choose(ReadOptions options, @Nullable String detected) throws UnreadableTable {
+        String chosen = options.encoding();
+        if (chosen != null) {
+            try {
+                return superset(Charset.forName(chosen));
+            } catch (IllegalArgumentException unknown) {
+                throw new UnreadableTable(Kind.UNKNOWN_ENCODING, chosen);
             }
         }
-        return detect(statistics, declared, local);
+        Charset found = detected == null ? null : Charset.forName(detected, null);
+        Charset declared = options.declared();
+        if (declared != null && !isUnicode(superset(declared)) && (found == null || !isUnicode(found))) {
+            return superset(declared);
+        }
+        return found == null ? StandardCharsets.UTF_8 : superset(found);
     }
 
-    static Charset detect(EncodingStatistics statistics, @Nullable Charset declared, Charset local)
-            throws UnreadableTable {
-        statistics.runs().add('\n');
-        Charset marked = statistics.byteOrderMarkCharset();
-        if (marked != null) {
-            return marked;
-        }
-        if (statistics.isUtf16()) {
-            return statistics.isBigEndian() ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-        }
-        boolean isChinese = declared != null && declared.name().startsWith("GB");
-        if (isChinese && statistics.isWholeGb18030()) {
-            return GB18030;
-        }
-        if (statistics.isUtf8() && !(local.equals(GB18030) && statistics.isUtf8ByChance())) {
-            return StandardCharsets.UTF_8;
-        }
-        if (declared != null && !isChinese && !declared.name().startsWith("UTF") && statistics.hasNoZeros()) {
-            return declared;
-        }
-        return codePage(statistics, local);
+    private static boolean isUnicode(Charset encoding) {
+        return encoding.name().startsWith("UTF");
     }
 
-    /// The country's code page, unless the bytes clearly belong to another.
-    private static Charset codePage(EncodingStatistics statistics, Charset local) throws UnreadableTable {
-        HighByteRuns runs = statistics.runs();
-        boolean isMultiByte = local.newEncoder().maxBytesPerChar() > 1;
-        if (isMultiByte && runs.looksWestern() && statistics.isText()) {
-            return WINDOWS_1252;
+    private static Charset superset(Charset encoding) {
+        return Charset.forName(SUPERSETS.getOrDefault(encoding.name(), encoding.name()));
+    }
+
+    /// A reader would fail too, but only in the middle of an import, and without telling the line.
+    private static void requireDecodable(Path file, Charset encoding) throws IOException {
+        CharsetDecoder decoder = encoding.newDecoder();
+        ByteBuffer bytes = ByteBuffer.allocate(BUFFER);
+        CharBuffer text = CharBuffer.allocate(2 * BUFFER);
+        long line = 1;
+        try (FileChannel channel = FileChannel.open(file)) {
+            for (boolean isLast = false; !isLast; bytes.compact()) {
+                isLast = channel.read(bytes) < 0;
+                CoderResult result = decoder.decode(bytes.flip(), text.clear(), isLast);
+                line += text.flip().chars().filter(letter -> letter == '\n').count();
+                if (result.isError()) {
+                    throw UnreadableTable.atLine(Kind.ENCODING_UNCLEAR, line);
+                }
+            }
         }
-        // With the Korean code page 949, do not infer Chinese from byte pairs, because Korean text has them
-        // too.
-        boolean isChinese = local.equals(GB18030)
-                || (local.equals(WINDOWS_1252) && runs.looksChinese())
-                || (runs.hasOnlyPairs() && !local.name().endsWith("949"));
-        if (isChinese && statistics.isGb18030()) {
-            return GB18030;
-        }
-        if (local.equals(GB18030) || !statistics.isText()) {
-            throw new UnreadableTable(Kind.NOT_TEXT, "");
-        }
-        return local;
     }
 }

@@ -10,8 +10,16 @@ public final class UnreadableTable extends IOException {
 
     /// The reason why the file cannot be read.
     public enum Kind {
-        /// The file is neither text in a known encoding nor a workbook.
+        /// A binary file that is no workbook.
         NOT_TEXT,
+        /// Some bytes do not fit the chosen or detected encoding.
+        ENCODING_UNCLEAR,
+        /// A quote joins rows or is not closed, or text follows the closing quote.
+        STRAY_QUOTE,
+        /// A column that the import reads has a formula without a result.
+        UNCALCULATED_FORMULA,
+        /// An `.ods` file.
+        OPEN_DOCUMENT,
         /// An HTML or XML file without a table.
         WEB_PAGE,
         /// An Excel 4 workbook of several sheets.
@@ -35,14 +43,29 @@ public final class UnreadableTable extends IOException {
     }
 
     UnreadableTable(Kind kind, String detail) {
-        super(describe(kind) + (detail.isEmpty() ? "" : ": " + detail));
+        this(kind, detail, describe(kind) + (detail.isEmpty() ? "" : ": " + detail));
+    }
+
+    private UnreadableTable(Kind kind, String detail, String message) {
+        super(message);
         this.kind = kind;
         this.detail = detail;
     }
 
+    /// Creates the exception for a fault in one line. The pages take the number from the start of the message.
+    public static UnreadableTable atLine(Kind kind, long line) {
+        return new UnreadableTable(kind, "", "Line " + line + ": " + describe(kind));
+    }
+
     private static String describe(Kind kind) {
         return switch (kind) {
-            case NOT_TEXT -> "The file is neither text in a known encoding nor a workbook";
+            case NOT_TEXT -> "The file is neither text nor a workbook";
+            case ENCODING_UNCLEAR ->
+                "The text does not decode; name its encoding in the parameter encoding, or save the file as .xlsx";
+            case STRAY_QUOTE ->
+                "A quote is not closed or stands in the wrong place; correct it, or save the file as .xlsx";
+            case UNCALCULATED_FORMULA -> "A formula has no result; open the file in a spreadsheet and save it again";
+            case OPEN_DOCUMENT -> "The file is an OpenDocument spreadsheet; save it as .xlsx";
             case WEB_PAGE -> "The file is a web page without a table";
             case OLD_WORKBOOK -> "The workbook's format is too old; save it as .xlsx";
             case PROTECTED_WORKBOOK -> "The workbook has a password; save it without one";
@@ -68,6 +91,6 @@ public final class UnreadableTable extends IOException {
 
     /// Returns the [#detail], or else a sentence about the cause.
     public String explanation() {
-        return detail.isEmpty() ? describe(kind) : detail;
+        return detail.isEmpty() ? String.valueOf(getMessage()) : detail;
     }
 }

@@ -4,8 +4,10 @@ import io.yike.memory.BudgetExceeded;
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.List;
-import javax.xml.stream.XMLStreamException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A file of sheets with cells, in any format.
 interface Workbook extends Closeable {
@@ -19,8 +21,13 @@ interface Workbook extends Closeable {
     /// Returns the visible sheets.
     List<Sheet> sheets();
 
+    /// Returns the encoding of a workbook from before Excel 97. Later ones store Unicode.
+    @Nullable Charset encoding();
+
     /// A visible sheet.
-    record Sheet(String name, Rows rows) {}
+    ///
+    /// @param uncalculatedLines by column, the last line whose formula has no result
+    record Sheet(String name, Rows rows, Map<Integer, Long> uncalculatedLines) {}
 
     /// Opens a sheet's rows, any number of times.
     @FunctionalInterface
@@ -42,10 +49,6 @@ interface Workbook extends Closeable {
             if (deeper instanceof BudgetExceeded exceeded) {
                 throw exceeded;
             }
-        }
-        if (cause instanceof XMLStreamException parsing
-                && parsing.getNestedException() instanceof UnreadableTable unreadableTable) {
-            return unreadableTable;
         }
         UnreadableTable unreadable = new UnreadableTable(Kind.DAMAGED_WORKBOOK, "");
         unreadable.initCause(cause);

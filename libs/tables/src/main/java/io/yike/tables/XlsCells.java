@@ -106,8 +106,7 @@ final class XlsCells {
             text(FormulaError.NUM.getString());
             return;
         }
-        String number = SheetRecords.number(Double.toString(value));
-        grid.number(row, column, number, styles.apply(style, number));
+        styles.put(grid, row, column, style, Double.toString(value));
     }
 
     private void numbers(RecordInputStream record) throws UnreadableTable {

@@ -25,13 +25,13 @@ final class XlsFile {
 
     private XlsFile() {}
 
-    static Workbook readCompound(Path path, Conventions conventions) throws IOException {
+    static Workbook readCompound(Path path, ReadOptions options) throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
             try (POIFSFileSystem file = new BoundedFileSystem(channel)) {
                 DirectoryNode root = file.getRoot();
                 for (String name : STREAMS) {
                     if (root.hasEntryCaseInsensitive(name)) {
-                        return read(root.createDocumentInputStream(root.getEntryCaseInsensitive(name)), conventions);
+                        return read(root.createDocumentInputStream(root.getEntryCaseInsensitive(name)), options);
                     }
                 }
                 throw new UnreadableTable(root.hasEntry(ENCRYPTED_XLSX) ? Kind.PROTECTED_WORKBOOK : Kind.NOT_TEXT, "");
@@ -41,17 +41,17 @@ final class XlsFile {
         }
     }
 
-    static Workbook readBare(Path path, Conventions conventions) throws IOException {
+    static Workbook readBare(Path path, ReadOptions options) throws IOException {
         try {
-            return read(Files.newInputStream(path), conventions);
+            return read(Files.newInputStream(path), options);
         } catch (RuntimeException damaged) {
             throw Workbook.damaged(damaged);
         }
     }
 
-    private static Workbook read(InputStream records, Conventions conventions) throws IOException {
+    private static Workbook read(InputStream records, ReadOptions options) throws IOException {
         try (InputStream buffered = new RecordBuffer(records)) {
-            return new XlsParser(buffered).read(conventions);
+            return new XlsParser(buffered).read(options);
         }
     }
 

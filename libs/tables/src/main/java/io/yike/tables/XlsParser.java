@@ -8,7 +8,6 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.hssf.record.BOFRecord;
 import org.apache.poi.hssf.record.BoundSheetRecord;
@@ -54,7 +53,7 @@ final class XlsParser {
         this.records = new RecordInputStream(bytes);
     }
 
-    Workbook read(Conventions conventions) throws IOException {
+    Workbook read(ReadOptions options) throws IOException {
         if (!isBeginning(nextRecord())) {
             throw new UnreadableTable(Kind.DAMAGED_WORKBOOK, "");
         }
@@ -72,11 +71,12 @@ final class XlsParser {
             case BOFRecord.TYPE_WORKSPACE_FILE -> throw new UnreadableTable(Kind.OLD_WORKBOOK, "");
             default -> throw new UnreadableTable(Kind.NOT_TEXT, "");
         }
-        UnaryOperator<String> decoder = texts.decoder(conventions);
-        workbook.decodeWith(decoder);
+        if (!texts.isUnicode()) {
+            workbook.decodeAs(texts.encoding(options));
+        }
         for (ListedSheet sheet : sheets) {
             if (sheet.isVisible()) {
-                workbook.add(decoder.apply(sheet.name()), sheet.grid());
+                workbook.add(sheet.name(), sheet.grid());
             }
         }
         return workbook;

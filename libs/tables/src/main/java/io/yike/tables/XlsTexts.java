@@ -1,19 +1,20 @@
 package io.yike.tables;
 
+import io.yike.tables.UnreadableTable.Kind;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.function.UnaryOperator;
 import org.apache.poi.hssf.record.RecordInputStream;
 import org.apache.poi.util.CodePageUtil;
 import org.jspecify.annotations.Nullable;
+import org.mozilla.universalchardet.UniversalDetector;
 
 /// Reads the strings of an `.xls` file. Since Excel 97 they are Unicode. Older formats use a code page, which POS
 /// systems often omit or declare as Western whatever they write. Such strings are kept as one character per byte, until
 /// all of them have been seen and the encoding can be detected as for a text file.
 final class XlsTexts {
 
-    private final EncodingStatistics statistics = new EncodingStatistics();
+    private final UniversalDetector detector = new UniversalDetector();
     private boolean isUnicode;
     private @Nullable Charset declared;
 
@@ -28,7 +29,7 @@ final class XlsTexts {
     void declareCodePage(int number) {
         try {
             Charset charset = Charset.forName(CodePageUtil.codepageToEncoding(number));
-            declared = charset.equals(Conventions.WINDOWS_1252) ? null : charset;
+            declared = charset.name().equals("windows-1252") ? null : charset;
         } catch (UnsupportedEncodingException | IllegalArgumentException unknown) {
             declared = null;
         }
@@ -47,8 +48,7 @@ final class XlsTexts {
         byte[] bytes = new byte[Math.min(length, record.remaining())];
         record.readFully(bytes);
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
-        byte[] line = (text + '\n').getBytes(StandardCharsets.ISO_8859_1);
-        statistics.add(line, line.length);
+        detector.handleData((text + '\n').getBytes(StandardCharsets.ISO_8859_1));
         return text;
     }
 
@@ -57,12 +57,13 @@ final class XlsTexts {
         return read(record, isUnicode ? record.readUShort() : record.readUByte());
     }
 
-    /// Returns the function that gives each string that was read its real letters.
-    UnaryOperator<String> decoder(Conventions conventions) throws UnreadableTable {
-        if (isUnicode) {
-            return UnaryOperator.identity();
+    /// Returns the encoding of all strings that were read.
+    Charset encoding(ReadOptions options) throws UnreadableTable {
+        detector.dataEnd();
+        String detected = detector.getDetectedCharset();
+        if (detected == null && declared == null && options.encoding() == null) {
+            throw new UnreadableTable(Kind.ENCODING_UNCLEAR, "");
         }
-        Charset encoding = TextFile.detect(statistics, declared, conventions.codePage());
-        return text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), encoding);
+        return TextFile.choose(options.declaring(declared), detected);
     }
 }

@@ -92,7 +92,7 @@ class MarkupTest {
     @ParameterizedTest
     @CsvSource({
         "GBK, gb2312, 老坛酸菜面",
-        "GBK, utf-8, 老坛酸菜面",
+        "GBK, utf-8, 老坛酸菜面 农夫山泉矿泉水 可口可乐",
         "UTF-8, gb2312, 老坛酸菜面",
         "UTF-16, unicode, 老坛酸菜面",
         "windows-1251, windows-1251, Молоко",

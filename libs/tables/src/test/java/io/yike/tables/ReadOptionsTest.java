@@ -35,27 +35,21 @@ class ReadOptionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PT, windows-1252, Pão de água",
-        "CN, windows-1252, Pão de água",
-        "CN, windows-1252, Café",
-        "CN, windows-1252, Promoção",
-        "PT, windows-1252, AÇÚCAR",
-        "PT, windows-1252, Às 3 €",
-        "PT, GB18030, 可口可乐 330ml",
-        "PT, GB18030, 茶",
-        "CN, GB18030, T恤",
-        "CN, GB18030, 茅台",
-        "CN, GB18030, 鉶",
-        "JP, windows-31j, おにぎり 鮭",
-        "JP, GB18030, 可乐 牛奶 面包 雨伞",
-        "PL, windows-1250, Żółty ser",
-        "RU, windows-1251, Молоко и хлеб",
-        "CN, UTF-8, Brânză și ouă"
+        "windows-1252, Pão de água",
+        "windows-1252, Às 3 €",
+        "GB18030, 可口可乐 纯牛奶 切片面包 折叠雨伞 农夫山泉矿泉水 老坛酸菜面",
+        "x-windows-950, 可口可樂 全脂牛奶 切片麵包 折疊雨傘 礦泉水 統一肉燥麵 台灣啤酒",
+        "windows-31j, おにぎり 鮭 ①こんぶ たまごサンド",
+        "x-windows-949, 주민센터 다목적 회의실 똠방 강당 체육관 도서관",
+        "windows-1251, Молоко и хлеб",
+        "UTF-8, Brânză și ouă",
+        "UTF-8, 水"
     })
-    void detectsTheEncoding(String country, String encoding, String name) throws IOException {
+    void detectsTheEncodingInAnyCountry(String encoding, String name) throws IOException {
         byte[] file = ("sku,name\n1," + name + "\n").getBytes(Charset.forName(encoding));
 
-        assertThat(names(read(file, ReadOptions.in(country)))).containsExactly(name);
+        assertThat(names(read(file, PORTUGAL))).containsExactly(name);
+        assertThat(names(read(file, ReadOptions.in("CN")))).containsExactly(name);
     }
 
     @ParameterizedTest
@@ -68,10 +62,29 @@ class ReadOptionsTest {
 
     @Test
     void theUserOverrulesTheEncoding() throws IOException {
-        byte[] file = "sku,name\n1,T恤\n".getBytes(Conventions.GB18030);
+        byte[] file = "sku,name\n1,Żółty ser\n".getBytes("windows-1250");
 
-        assertThat(read(file, PORTUGAL).encoding()).isEqualTo("windows-1252");
-        assertThat(names(read(file, PORTUGAL.choosing(null, null, "GB18030")))).containsExactly("T恤");
+        assertThat(read(file, PORTUGAL).encodings()).contains("windows-1250", "x-windows-949", "GB18030");
+        assertThat(names(read(file, PORTUGAL.choosing(null, null, "windows-1250"))))
+                .containsExactly("Żółty ser");
+    }
+
+    @Test
+    void aDeclaredCodePageAppliesUnlessTheTextIsUnicode() throws IOException {
+        ReadOptions declared = PORTUGAL.declaring(Charset.forName("windows-1250"));
+        String file = "sku,name\n1,Żółty ser\n";
+
+        assertThat(names(read(file.getBytes("windows-1250"), declared))).containsExactly("Żółty ser");
+        assertThat(names(read(file, declared))).containsExactly("Żółty ser");
+    }
+
+    @Test
+    void refusesTextThatDoesNotDecodeAndAsksForTheEncoding() {
+        String file = "sku,name\n" + "1,Leite\n".repeat(20_000) + "2,Pão\n";
+
+        assertThatExceptionOfType(UnreadableTable.class)
+                .isThrownBy(() -> read(file.getBytes("windows-1252"), PORTUGAL.choosing(null, null, "UTF-8")))
+                .withMessageContainingAll("Line 20002:", "parameter encoding");
     }
 
     @Test

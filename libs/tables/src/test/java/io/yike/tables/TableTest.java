@@ -38,38 +38,17 @@ class TableTest {
     void detectsTheEncodingFromTheContent(String encoding) throws IOException {
         Charset charset = Charset.forName(encoding);
 
-        assertThat(read(PLAIN, charset)).isEqualTo(ROWS);
-        if (encoding.startsWith("UTF")) {
-            assertThat(read("\uFEFF" + PLAIN, charset)).isEqualTo(ROWS);
-        }
-    }
+        String mark = encoding.startsWith("UTF") ? "\uFEFF" : "";
 
-    /// The GB18030 bytes of 水 and 伞 are also valid UTF-8, for rarely used symbols.
-    @Test
-    void detectsShortGb18030TextThatIsAlsoValidUtf8() throws IOException {
-        assertThat(read("sku,name\n6901,水\n6902,伞\n", GB18030)).containsExactly("6901|水|-|-", "6902|伞|-|-");
-        assertThat(read("sku,name\n1,Café crème\n2,Молоко\n", StandardCharsets.UTF_8))
-                .containsExactly("1|Café crème|-|-", "2|Молоко|-|-");
+        assertThat(read(mark + PLAIN.replace("sku,name,price,onHand", "条码,商品名称,售价,库存"), charset))
+                .isEqualTo(ROWS);
     }
 
     @Test
-    void readsAChineseLetterAfterThousandsOfLinesWithoutOne() throws IOException {
-        String text = "sku,name\n" + "1,Milk\n".repeat(20_000) + "2,牛奶\n";
+    void readsAnAccentAfterThousandsOfLinesWithoutOne() throws IOException {
+        String text = "sku,name\n" + "1,Milk\n".repeat(20_000) + "2,Café\n";
 
-        assertThat(read(text, GB18030)).hasSize(20_001).endsWith("2|牛奶|-|-");
-    }
-
-    /// Point-of-sale systems truncate names at a fixed number of bytes.
-    @Test
-    void aTruncatedCharacterAffectsOnlyItsRow() throws IOException {
-        byte[] text = (PLAIN + PLAIN.repeat(10)).getBytes(StandardCharsets.UTF_8);
-        byte[] cut = new byte[text.length - 1];
-        int at = new String(text, StandardCharsets.ISO_8859_1).indexOf(' ');
-        System.arraycopy(text, 0, cut, 0, at - 1);
-        System.arraycopy(text, at, cut, at - 1, text.length - at);
-
-        assertThat(rows(cut).getFirst()).contains("可口可\uFFFD 330ml");
-        assertThat(rows(cut)).contains("6902|伞|2500|3");
+        assertThat(read(text, Charset.forName("windows-1252"))).hasSize(20_001).endsWith("2|Café|-|-");
     }
 
     @ParameterizedTest
@@ -108,41 +87,29 @@ class TableTest {
         }
     }
 
-    @Test
-    void aStrayQuoteInvalidatesOnlyItsRow() throws IOException {
-        assertThat(read("""
-                        sku,name,price,onHand
-                        6901,"苹果,200,3
-                        6902,香蕉,300,4
-                        6903,"橙子",400,5
-                        6904,梨,500,6
-                        """, StandardCharsets.UTF_8))
-                .containsExactly("2 STRAY_QUOTE", "6902|香蕉|300|4", "6903|橙子|400|5", "6904|梨|500|6");
-        assertThat(read("sku,name\n1,\"A\n" + "2,B\n".repeat(9_000), StandardCharsets.UTF_8))
-                .hasSize(9_001)
-                .startsWith("2 STRAY_QUOTE", "2|B|-|-");
-    }
+    /// The last three are valid by RFC 4180, and would give the apples the price of the oranges.
+    @ParameterizedTest
+    @ValueSource(strings = {"橙子,400,5", "\"橙子\",400,5", "橙子\",400,5", "橙子,400\",5", "橙子,400,5\""})
+    void refusesAStrayQuoteBeforeTheFirstRowAndNamesItsLine(String oranges) {
+        String text = "sku,name,price,onHand\n1,梨,500,6\n2,\"苹果,200,3\n3,香蕉,300,4\n4," + oranges + "\n5,桃,1,1\n";
 
-    /// By RFC 4180, this would be one name that spans several lines.
-    @Test
-    void aQuoteThatAnotherOneClosesSwallowsNoRows() throws IOException {
-        assertThat(read("""
-                        sku,name,price,onHand
-                        6901,"苹果,200,3
-                        6902,香蕉,300,4
-                        6903,橙子",400,5
-                        6904,梨,500,6
-                        """, StandardCharsets.UTF_8))
-                .containsExactly("2 STRAY_QUOTE", "6902|香蕉|300|4", "6903|橙子\"|400|5", "6904|梨|500|6");
+        assertThatExceptionOfType(UnreadableTable.class)
+                .isThrownBy(() -> open(text.getBytes(StandardCharsets.UTF_8)))
+                .withMessageStartingWith("Line 3: A quote");
     }
 
     @Test
     void readsLiteralAndEscapedQuotes() throws IOException {
         assertThat(read(
-                        "sku,name,price\n1,27\" 显示器,9\n2,\"27\"\" 显示器\",9\n3,\"水,\n 大瓶\",9\n4,\"大\"码,9\n5,a,b,9\n",
+                        "sku,name,price\n1,27\" 显示器,9\n2,\"27\"\" 显示器\",9\n3,\"水,\r\n 大瓶\",9\n5,a,b,9\n",
                         StandardCharsets.UTF_8))
-                .containsExactly(
-                        "1|27\" 显示器|9|-", "2|27\" 显示器|9|-", "3|水, 大瓶|9|-", "6 STRAY_QUOTE", "7 TOO_MANY_CELLS");
+                .containsExactly("1|27\" 显示器|9|-", "2|27\" 显示器|9|-", "3|水, 大瓶|9|-", "6 TOO_MANY_CELLS");
+    }
+
+    @Test
+    void removesTheApostrophesThatGuardAnExportAgainstFormulas() throws IOException {
+        assertThat(read("sku,name\n1,'=1\n2,Tea;'=1+1;' @a\n3,Tea;'a'\n", StandardCharsets.UTF_8))
+                .containsExactly("1|=1|-|-", "2|Tea;=1+1; @a|-|-", "3|Tea;'a'|-|-");
     }
 
     @Test
@@ -155,15 +122,13 @@ class TableTest {
 
     @Test
     void skipsAnOverlongLine() throws IOException {
-        assertThat(read("sku,name\n1,\"" + "x".repeat(140_000) + "\n2,B\n", StandardCharsets.UTF_8))
+        assertThat(read("sku,name\n1," + "x".repeat(140_000) + "\n2,B\n", StandardCharsets.UTF_8))
                 .containsExactly("2 TOO_LONG", "2|B|-|-");
     }
 
-    /// Each line closes one quote and opens another.
     @Test
-    void parsesWorstCaseQuotingInLinearTime() throws IOException {
-        assertThat(read("sku,name\n" + "x\",\"\n".repeat(400_000), StandardCharsets.UTF_8))
-                .hasSizeGreaterThan(1);
+    void refusesARowThatWouldFillTheMemory() {
+        assertUnreadable(Kind.STRAY_QUOTE, ("sku,name\n" + ",".repeat(3_000_000)).getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -173,7 +138,7 @@ class TableTest {
         assertUnreadable(Kind.COLUMN_TWICE, "sku,name,sku\n".getBytes(StandardCharsets.UTF_8));
         assertUnreadable(Kind.WEB_PAGE, "<html><table>".getBytes(StandardCharsets.UTF_8));
         assertUnreadable(Kind.DAMAGED_WORKBOOK, new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11, (byte) 0xE0, 0});
-        assertUnreadable(Kind.NOT_TEXT, new byte[] {'s', 'k', 'u', (byte) 0xFF, '\n'});
+        assertUnreadable(Kind.ENCODING_UNCLEAR, new byte[] {'s', 'k', 'u', (byte) 0x81, '\n'});
         assertUnreadable(Kind.DAMAGED_WORKBOOK, "PK\u0003\u0004".getBytes(StandardCharsets.UTF_8));
     }
 

@@ -3,13 +3,17 @@ package io.yike.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.yike.memory.BudgetExceeded;
+import io.yike.memory.MemoryBudget;
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -24,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkbookTest {
 
@@ -163,11 +169,7 @@ class WorkbookTest {
     @Test
     void refusesInvalidReferencesInADamagedFile() throws IOException {
         String heading = "<row><c t=\"inlineStr\"><is><t>条码</t></is></c></row>";
-        for (String row : List.of(
-                "<c r=\"ZZZZZZ1\"><v>1</v></c>",
-                "<c t=\"s\"><v>2000000000</v></c>",
-                "<c><v>1E</v></c>",
-                "<c r=\"A1\">")) {
+        for (String row : List.of("<c t=\"s\"><v>2000000000</v></c>", "<c><v>1E</v></c>", "<c r=\"A1\">")) {
             zip(heading + "<row>" + row + "</row>", "");
             assertUnreadable(Kind.DAMAGED_WORKBOOK);
         }
@@ -186,17 +188,119 @@ class WorkbookTest {
         String part = "<t>" + "x".repeat(16_000) + "</t>";
 
         zip(heading + "<a>".repeat(1_000) + "</a>".repeat(1_000), "");
+        assertUnreadable(Kind.DAMAGED_WORKBOOK);
+        zip(heading + names + "<row/>".repeat(10_000), "");
         assertUnreadable(Kind.TOO_LARGE);
-        zip(heading + names, "");
+        zip(heading + "<!--" + "<".repeat(2_000_000) + "-->", "");
         assertUnreadable(Kind.TOO_LARGE);
-        zip(heading, "<si>" + part.repeat(5) + "</si>");
+        zip(heading, "<si>" + part.repeat(300) + "</si>");
         assertUnreadable(Kind.TOO_LARGE);
         zip(heading, ("<si>" + part + "</si>").repeat(4_500));
         assertUnreadable(Kind.TOO_LARGE);
-        zip(heading, "", "<sheet name='b' id='r3'/>".repeat(5_000));
+        zip(
+                heading,
+                "",
+                IntStream.range(0, 5_000)
+                        .mapToObj(i -> "<sheet name='b' id='s" + i + "'/>")
+                        .collect(Collectors.joining()));
         assertUnreadable(Kind.TOO_LARGE);
-        zip(heading, "", ("<sheet name='" + "b".repeat(1_000_000) + "' id='r3'/>").repeat(9));
-        assertUnreadable(Kind.TOO_LARGE);
+        zip(Map.of("_rels/.rels", relations("<a/>".repeat(1_000_000))));
+        assertUnreadable(Kind.DAMAGED_WORKBOOK);
+    }
+
+    @Test
+    void countsSharedStringsAgainstTheMemoryBudget() throws IOException {
+        zip("<row><c t='s'><v>0</v></c></row>", "<si><t>sku</t></si>".repeat(100_000));
+
+        assertThatExceptionOfType(BudgetExceeded.class)
+                .isThrownBy(() -> new MemoryBudget(4 << 20, Duration.ZERO).run(this::rows));
+    }
+
+    @Test
+    void readsMoreEscapedCharactersThanTheJdkAllowsByDefault() throws IOException {
+        zip(
+                "<row><c t='s'><v>0</v></c></row><row><c t='s'><v>1</v></c></row>",
+                "<si><t>sku</t></si>" + "<si><t>M&amp;M</t></si>".repeat(110_000));
+
+        assertThat(rows()).containsExactly("2 M&M|-|-|-");
+    }
+
+    @Test
+    void readsPartsWithBackslashesAndIgnoresHiddenSheetsAndBrokenProperties() throws IOException {
+        zip(
+                Map.of(
+                        "xl/book2.xml",
+                                "<workbook><sheet name='h' state='hidden' id='r9'/><sheet name='a' id='r1'/></workbook>",
+                        "docProps/core.xml", "<broken",
+                        "xl/sheet.xml",
+                                sheet("<row><c t='str'><v>sku</v></c></row><row><c t='e'><v>#N/A</v></c></row>")),
+                '\\');
+
+        assertThat(rows()).containsExactly("2 #N/A|-|-|-");
+    }
+
+    @Test
+    void asksForAnOpenDocumentToBeSavedAsXlsx() throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            part(zip, "mimetype", "application/vnd.oasis.opendocument.spreadsheet");
+            part(zip, "settings.xml", "<a/>");
+            part(zip, "content.xml", "<a/>");
+        }
+
+        assertUnreadable(Kind.OPEN_DOCUMENT);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            h:mm                    | 0          | 00:00
+            h:mm                    | 1          | 24:00
+            [h]:mm:ss               | 1          | 24:00
+            [h]:mm                  | 1.25       | 30:00
+            hh:mm                   | 46380.3125 | 07:30
+            [$-F400]h:mm:ss AM/PM   | 0.91666666 | 22:00
+            h时mm分                  | 0.375      | 09:00
+            yyyy-mm-dd h:mm         | 46380.5    | 46380.5
+            0%                      | 0.1        | 10%
+            0.00%                   | 0.08875    | 8.8750%
+            0\\%                  | 10         | 10
+            [$CHF] 0.00             | 0.5        | 0.5""")
+    void aCellMeansWhatItsFormatShows(String format, double stored, String meaning) throws IOException {
+        save(book -> {
+            Worksheet sheet = book.newWorksheet("a");
+            heading(sheet, 0);
+            sheet.value(1, 1, stored);
+            sheet.style(1, 1).format(format).set();
+        });
+
+        assertThat(rows()).containsExactly("2 -|" + meaning + "|-|-");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0", "<v/>, 0", "<v>0</v>, 1"})
+    void refusesAFormulaWithoutAResultOnlyInAColumnThatIsRead(String result, int calculatesOnOpening)
+            throws IOException {
+        String book =
+                "<workbook><sheet name='a' id='r1'/><calcPr fullCalcOnLoad='" + calculatesOnOpening + "'/></workbook>";
+        String table = "<row><c t='str'><v>sku</v></c><c t='str'><v>%s</v></c></row>"
+                + "<row><c><v>7</v></c><c><f>A2*2</f>" + result + "</c></row>";
+
+        zip(Map.of("xl/book2.xml", book, "xl/sheet.xml", sheet(table.formatted("onHand"))));
+        assertThatExceptionOfType(UnreadableTable.class)
+                .isThrownBy(this::rows)
+                .withMessage("Line 2: A formula has no result; open the file in a spreadsheet and save it again");
+
+        zip(Map.of("xl/book2.xml", book, "xl/sheet.xml", sheet(table.formatted("margin"))));
+        assertThat(rows()).containsExactly("2 7|-|-|-");
+    }
+
+    @Test
+    void readsCalculatedZerosAndNeedsNoResultOfATotal() throws IOException {
+        zip("""
+                <row><c t='str'><v>sku</v></c><c t='str'><v>onHand</v></c><c t='str'><v>name</v></c></row>
+                <row><c><v>7</v></c><c><f>A2-7</f><v>0</v></c><c t='str'><f>""</f><v/></c></row>
+                <row><c t='str'><v>Total</v></c><c><f>SUM(B2:B2)</f></c></row>""", "");
+
+        assertThat(rows()).containsExactly("2 7|-|-|0", "3 Total|-|-|-");
     }
 
     @Test
@@ -242,23 +346,19 @@ class WorkbookTest {
                 <row><c><v>1</v></c><c t='s'><v>2</v></c></row>
                 <row><c><v>2</v></c><c t='inlineStr'><is><t>牛奶</t><rPh><t>niunai</t></rPh></is></c></row>
                 <row><c><v>3</v></c><c t='s'><v/></c></row>
-                <row><c><v>4</v></c><c t='str'><v>a_x005F_x000D__x0000__xD800_</v></c></row>""", "<si><t>sku</t></si><si><t>name</t></si><si><t>Milk_x000D_</t></si>");
+                <row><c><v>4</v></c><c t='inlineStr'><is><t>a_x005F_x000D__x0000__xD800_</t></is></c></row>""", "<si><t>sku</t></si><si><t>name</t></si><si><t>Milk_x000D_</t></si>");
 
-        assertThat(rows()).containsExactly("2 1|Milk|-|-", "3 2|牛奶|-|-", "4 3|-|-|-", "5 4|a_x000D_\uFFFD|-|-");
+        assertThat(rows()).containsExactly("2 1|Milk|-|-", "3 2|牛奶|-|-", "4 3|-|-|-", "5 4|a_x000D_?|-|-");
     }
 
     @Test
     void countsDatesFrom1904WhereTheWorkbookDoes() throws IOException {
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
-            part(zip, "xl/workbook.xml", "<workbook><workbookPr date1904='1'/><sheet name='a' id='r1'/></workbook>");
-            part(zip, "xl/_rels/workbook.xml.rels", """
-                    <r><Relationship Id="r1" Type="x/worksheet" Target="sheet.xml"/>
-                    <Relationship Id="r2" Type="x/styles" Target="styles.xml"/></r>""");
-            part(zip, "xl/styles.xml", "<s><cellXfs><xf numFmtId='0'/><xf numFmtId='22'/></cellXfs></s>");
-            part(zip, "xl/sheet.xml", """
-                    <w><sheetData><row><c t='str'><v>sku</v></c><c t='str'><v>name</v></c></row>
-                    <row><c><v>44918</v></c><c s='1'><v>44918.5</v></c></row></sheetData></w>""");
-        }
+        zip(Map.of(
+                "xl/book2.xml", "<workbook><workbookPr date1904='1'/><sheet name='a' id='r1'/></workbook>",
+                "xl/styles.xml", "<s><cellXfs><xf numFmtId='0'/><xf numFmtId='22'/></cellXfs></s>",
+                "xl/sheet.xml", sheet("""
+                    <row><c t='str'><v>sku</v></c><c t='str'><v>name</v></c></row>
+                    <row><c><v>44918</v></c><c s='1'><v>44918.5</v></c></row>""")));
 
         assertThat(rows()).containsExactly("2 44918|46380.5|-|-");
     }
@@ -304,17 +404,45 @@ class WorkbookTest {
     }
 
     private void zip(String rows, String texts, String otherSheets) throws IOException {
+        zip(Map.of(
+                "xl/book2.xml", "<workbook><sheets><sheet name='a' id='r1'/>" + otherSheets + "</sheets></workbook>",
+                "xl/texts.xml", "<sst uniqueCount='2000000000'>" + texts + "</sst>",
+                "xl/sheet.xml", sheet(rows)));
+    }
+
+    private void zip(Map<String, String> parts) throws IOException {
+        zip(parts, '/');
+    }
+
+    /// Writes a workbook whose parts have unusual names.
+    private void zip(Map<String, String> given, char slash) throws IOException {
+        String relation = "<Relationship Id='r1' Target='%2$s'"
+                + " Type='http://schemas.openxmlformats.org/officeDocument/2006/relationships/%1$s'/>";
+        Map<String, String> parts = new HashMap<>(Map.of(
+                "[Content_Types].xml", """
+                        <Types xmlns='http://schemas.openxmlformats.org/package/2006/content-types'>
+                        <Default Extension='xml' ContentType='application/xml'/>
+                        <Default Extension='rels' ContentType='application/vnd.openxmlformats-package.relationships+xml'/>
+                        <Override PartName='/xl/texts.xml' ContentType='%1$s.sharedStrings+xml'/>
+                        <Override PartName='/xl/styles.xml' ContentType='%1$s.styles+xml'/>
+                        </Types>""".formatted("application/vnd.openxmlformats-officedocument.spreadsheetml"),
+                "_rels/.rels", relations(relation.formatted("officeDocument", "xl/book2.xml")),
+                "xl/_rels/book2.xml.rels", relations(relation.formatted("worksheet", "../xl/./sheet.xml"))));
+        parts.putAll(given);
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
-            part(
-                    zip,
-                    "xl/workbook.xml",
-                    "<workbook><sheets><sheet name='a' id='r1'/>" + otherSheets + "</sheets></workbook>");
-            part(zip, "xl/_rels/workbook.xml.rels", """
-                    <r><Relationship Id="r1" Type="x/worksheet" Target="sheet.xml"/>
-                    <Relationship Id="r2" Type="x/sharedStrings" Target="/xl/texts.xml"/></r>""");
-            part(zip, "xl/texts.xml", "<sst>" + texts + "</sst>");
-            part(zip, "xl/sheet.xml", "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
+            for (Map.Entry<String, String> part : parts.entrySet()) {
+                part(zip, part.getKey().replace('/', slash), part.getValue());
+            }
         }
+    }
+
+    private static String relations(String elements) {
+        return "<Relationships xmlns='http://schemas.openxmlformats.org/package/2006/relationships'>" + elements
+                + "</Relationships>";
+    }
+
+    private static String sheet(String rows) {
+        return "<worksheet><sheetData>" + rows + "</sheetData></worksheet>";
     }
 
     private static void part(ZipOutputStream zip, String name, String xml) throws IOException {

@@ -169,7 +169,7 @@ class XlsTest {
 
     /// The file has no container, no code page, and its cells column by column.
     @ParameterizedTest
-    @CsvSource({"GBK, CN, 老坛酸菜面", "UTF-8, CN, 老坛酸菜面", "windows-1252, PT, Pão de forma"})
+    @CsvSource({"GBK, CN, 老坛酸菜面 农夫山泉矿泉水 可口可乐", "UTF-8, CN, 老坛酸菜面", "windows-1252, PT, Pão de forma"})
     void readsTheBareRecordsThatPosSystemsWrite(Charset encoding, String country, String name) throws IOException {
         Files.write(
                 file(),
@@ -183,6 +183,8 @@ class XlsTest {
                         END));
 
         assertThat(rows(GOODS, ReadOptions.in(country))).containsExactly("2 6901234567892|" + name, "3 7");
+        assertThat(rows(GOODS, ReadOptions.in(country).choosing(null, null, "ISO-8859-1")))
+                .startsWith("2 6901234567892|" + Cells.clean(new String(name.getBytes(encoding), "ISO-8859-1")));
     }
 
     @Test

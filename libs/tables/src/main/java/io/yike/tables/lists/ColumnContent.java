@@ -4,6 +4,8 @@ import io.yike.tables.Cells;
 import io.yike.tables.DecimalMark;
 import io.yike.tables.Figure;
 import io.yike.tables.TableRow;
+import io.yike.tables.UnreadableTable;
+import io.yike.tables.UnreadableTable.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -80,12 +82,26 @@ public final class ColumnContent {
         return rows.stream().map(this::cell).filter(cell -> !cell.isEmpty());
     }
 
+    /// A formula without a result counts as a number, so that its column is chosen and the user hears of it.
     private Optional<Figure> figure(String cell) {
-        return Figure.read(Figure.withoutUnit(cell), mark);
+        return Figure.read(cell.equals(Cells.UNCALCULATED) ? "1" : Figure.withoutUnit(cell), mark);
+    }
+
+    /// Checks a column that is read without being a field.
+    ///
+    /// @throws UnreadableTable if a formula in it has no result
+    public void requireCalculated() throws UnreadableTable {
+        for (TableRow row : rows) {
+            if (cell(row).equals(Cells.UNCALCULATED)) {
+                throw UnreadableTable.atLine(Kind.UNCALCULATED_FORMULA, row.line());
+            }
+        }
     }
 
     public double number(TableRow row) {
-        return figure(cell(row)).map(figure -> figure.value().doubleValue()).orElse(0.0);
+        return figure(row.figureCell(place))
+                .map(figure -> figure.value().doubleValue())
+                .orElse(0.0);
     }
 
     public int filled() {

@@ -114,7 +114,7 @@ final class BranchRows implements Catalogue {
         Map<String, String> fields = new HashMap<>(row.fields());
         ignoredStockRows += isFilled(fields.remove("onHand")) ? 1 : 0;
         keys(row).forEach(key -> commonByKey.put(key, common.size()));
-        common.add(new TableRow(row.line(), row.cells(), fields, row.flaw()).held());
+        common.add(new TableRow(row.line(), row.cells(), fields, row.flaw(), row.exact()).held());
     }
 
     /// A failed formula such as `#N/A` is an unknown branch, and not all of them.

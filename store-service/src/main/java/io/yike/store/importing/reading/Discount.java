@@ -17,7 +17,7 @@ import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.FileQuestions;
 import io.yike.tables.lists.Hint;
 import io.yike.tables.lists.ImportQuestion.Option;
-import io.yike.tables.lists.UnclearList;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,10 +51,13 @@ record Discount(ColumnContent column, Kind kind, @Nullable ColumnContent kinds, 
     /// @param unread the columns without a field
     static @Nullable Discount ask(
             ListSheet sheet, ColumnContent price, List<ColumnContent> unread, FileQuestions questions)
-            throws UnclearList {
+            throws IOException {
         List<ColumnContent> hinted = unread.stream()
                 .filter(column -> column.hints(DISCOUNT) && !column.hints(COST, OTHER, ID, CODE, QUANTITY))
                 .toList();
+        for (ColumnContent column : hinted) {
+            column.requireCalculated();
+        }
         ColumnContent kinds = hinted.stream()
                 .filter(column -> column.share(cell -> Hint.anyIn(cell, PERCENT, AMOUNT)) > 0)
                 .findFirst()
@@ -130,7 +133,7 @@ record Discount(ColumnContent column, Kind kind, @Nullable ColumnContent kinds, 
 
     /// Returns the row's reduced price. A discount that leaves nothing to pay, or that raises the price, is none.
     BigDecimal applyTo(BigDecimal regular, TableRow row) {
-        String cell = column.cell(row);
+        String cell = row.figureCell(column.place());
         String digits = cell.replace("%", "").replace("％", "").replace("折", "");
         BigDecimal number =
                 Figure.read(digits, mark).map(figure -> figure.value().abs()).orElse(BigDecimal.ZERO);
@@ -147,7 +150,7 @@ record Discount(ColumnContent column, Kind kind, @Nullable ColumnContent kinds, 
         return reduced.signum() > 0 && reduced.compareTo(regular) < 0 ? reduced : regular;
     }
 
-    /// A spreadsheet stores 10% as 0.1.
+    /// A CSV file may have 0.1 for 10%.
     private static BigDecimal lessPercent(BigDecimal regular, BigDecimal number, boolean isCertainlyPercent) {
         boolean isFraction = !isCertainlyPercent && number.compareTo(BigDecimal.ONE) < 0;
         return regular.subtract(regular.multiply(isFraction ? number : number.movePointLeft(2)));

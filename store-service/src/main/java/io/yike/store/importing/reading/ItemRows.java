@@ -72,7 +72,7 @@ final class ItemRows {
         this.priceColumn = ItemColumns.priceField(heading);
         this.fieldNames = Set.copyOf(heading.places().keySet());
         this.headingUnit = headingUnit(heading);
-        this.isWorkbook = table.reading().encoding() == null;
+        this.isWorkbook = table.isWorkbook();
         this.isOwnExport = ItemColumns.areOfOwnExport(heading);
         this.unitBeatsFlag = "unit".equals(terms.answers().get("soldBy"));
         this.mayHoldTaxCodes = !terms.options().assignsColumns() && TaxCodes.mayStandUnder(heading.text("taxRate"));
@@ -226,7 +226,7 @@ final class ItemRows {
 
     private static String code(RowFlaw flaw) {
         return switch (flaw) {
-            case STRAY_QUOTE -> "malformed";
+            case MALFORMED -> "malformed";
             case TOO_MANY_CELLS -> "too_many_cells";
             case TOO_LONG -> "too_long";
         };

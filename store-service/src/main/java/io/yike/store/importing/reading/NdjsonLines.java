@@ -144,7 +144,7 @@ public final class NdjsonLines implements ImportLines {
     }
 
     private TableRow unreadable(@Nullable String field, String code, String message) {
-        return new TableRow(number, List.of(field == null ? "" : field, code, message), Map.of(), RowFlaw.STRAY_QUOTE);
+        return new TableRow(number, List.of(field == null ? "" : field, code, message), Map.of(), RowFlaw.MALFORMED);
     }
 
     @Override

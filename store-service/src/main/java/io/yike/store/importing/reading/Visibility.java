@@ -13,8 +13,8 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.FileQuestions;
 import io.yike.tables.lists.ImportQuestion.Option;
-import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.YesOrNo;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ record Visibility(ColumnContent column) {
     ///
     /// @param unread the columns without a field
     static @Nullable Visibility ask(ListSheet sheet, List<ColumnContent> unread, FileQuestions questions)
-            throws UnclearList {
+            throws IOException {
         String answer = questions.answer("visibilityColumn");
         List<Option> options = new ArrayList<>(List.of(new Option(NONE, "", List.of())));
         for (ColumnContent column : unread) {
@@ -41,6 +41,7 @@ record Visibility(ColumnContent column) {
             if (!column.hints(VISIBLE, HIDDEN) || column.hints(ATTRIBUTE, VARIANT, PRICE, STOCK, OTHER)) {
                 continue;
             }
+            column.requireCalculated();
             List<TableRow> hidden = sheet.rows().stream()
                     .filter(row -> Boolean.FALSE.equals(candidate.isShown(row)))
                     .toList();

@@ -7,10 +7,15 @@ import io.yike.kit.time.WeeklyHours;
 import io.yike.kit.wire.WireValues;
 import java.text.Normalizer;
 import java.time.DayOfWeek;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the opening hours in a list of stores. It rewrites Chinese days and 12-hour times for [WeeklyHours].
@@ -20,7 +25,6 @@ final class ListedHours {
     private static final List<String> DAYS = List.of("Mo", "Tu", "We", "Th", "Fr", "Sa", "Su", "Su");
     private static final Pattern CHINESE_DAY = Pattern.compile("(?:周|星期|礼拜)([一二三四五六日天])");
     private static final Pattern HALF_DAY = Pattern.compile("(?i)([0-9]{1,2})(?:[:.]([0-9]{2}))? ?([ap])\\.?m\\.?");
-    private static final Pattern DAY_FRACTION = Pattern.compile("0[.,][0-9]{1,20}");
 
     private ListedHours() {}
 
@@ -41,12 +45,26 @@ final class ListedHours {
                 .or(() -> WeeklyHours.read(inEnglish(clock)).map(WeeklyHours::toOpeningHours));
     }
 
-    /// Returns a time of day, which a workbook keeps as a fraction of the day.
-    static String clock(String cell) {
-        return DAY_FRACTION.matcher(cell).matches()
-                ? WireValues.clock(
-                        (int) Math.round(Double.parseDouble(cell.replace(',', '.')) * Opening.MINUTES_PER_DAY))
-                : cell;
+    /// Writes weekly hours as [#read] reads them, such as `Mo,Tu 08:00-20:00; Sa 09:00-13:00`. Hours that are the same
+    /// every day have no days.
+    static String text(OpeningHours hours) {
+        Map<String, List<String>> daysByTimes = new LinkedHashMap<>();
+        new TreeMap<>(hours.weekly())
+                .forEach((day, openings) -> daysByTimes
+                        .computeIfAbsent(times(openings), _ -> new ArrayList<>())
+                        .add(DAYS.get(day.getValue() - 1)));
+        daysByTimes.remove("");
+        return daysByTimes.entrySet().stream()
+                .map(same ->
+                        (same.getValue().size() == 7 ? "" : String.join(",", same.getValue()) + " ") + same.getKey())
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String times(List<Opening> openings) {
+        return openings.stream()
+                .map(opening ->
+                        WireValues.clock(opening.opensMinute()) + "-" + WireValues.clock(opening.closesMinute()))
+                .collect(Collectors.joining(","));
     }
 
     private static String inEnglish(String text) {

@@ -217,6 +217,7 @@ class StoreImportsController implements StoreImportsApi {
         Map<String, String> values = new HashMap<>(Map.of("name", profile.name(), "address", profile.address()));
         values.compute("storeNumber", (_, _) -> profile.reference());
         values.compute("phone", (_, _) -> profile.phone());
+        values.put("hours", ListedHours.text(profile.hours()));
         return values;
     }
 

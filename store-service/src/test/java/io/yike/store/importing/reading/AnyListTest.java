@@ -12,7 +12,6 @@ import io.yike.store.ranking.Codes;
 import io.yike.tables.ReadOptions;
 import io.yike.tables.lists.ImportQuestion;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -29,11 +28,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Lists of unknown tills. All rows are invented.
 class AnyListTest {
@@ -42,6 +42,8 @@ class AnyListTest {
             List.of("Rye", "bread", "Plum", "jam", "Green", "tea", "Smoked", "trout"),
             List.of("老面", "馒头", "桂花", "年糕", "清香", "绿茶", "五香", "豆干"),
             List.of("Хлеб", "ржаной", "Чай", "зелёный", "Сыр", "копчёный", "Мёд", "лесной"));
+
+    private String country = "CN";
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -288,42 +290,70 @@ class AnyListTest {
                 .containsExactly(433L, 46L, 123_457L, 125L);
     }
 
-    /// Writes a workbook. A cell that begins with `=` is numeric.
+    @Test
+    void readsAWorkbooksDiscountsAsTheyAreShown() throws IOException {
+        Path offers = workbook("SKU,Name,Price,Sale price\na,Bun,=5.49,=4.941\nb,Salt,=1.25,=1.125\nc,Pan,=3,");
+        country = "PT";
+        assertRefused(offers, "discount_unclear", "4:price");
+        assertThat(prices(offers, "4:price")).containsExactly(494L, 113L, 300L);
+
+        Path mixed = workbook("SKU,Name,Price,Discount type,Discount\na,Oil,=20.5,percent,=0.1%\nb,Pan,=8,amount,=2");
+        assertThat(prices(mixed, "5:rows")).containsExactly(1845L, 600L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Price,Cost", "Stock,Price", "Discount,Price"})
+    void asksForAWorkbookToBeCalculated(String headings) throws IOException {
+        Path list = workbook("SKU,Name," + headings + "\na,Bun,?D2*2,=2.5\nb,Salt,?D3*2,=1.25");
+
+        assertRefused(list, "uncalculated_formula", "save it again");
+    }
+
+    private List<Long> prices(Path file, String discount) throws IOException {
+        return lines(file, Map.of("discount", discount)).stream()
+                .map(line -> price(((Line.Valid) line).setting().statement()))
+                .toList();
+    }
+
+    /// Writes a workbook. A cell that begins with `=` is numeric, and `%` gives it that format. `?` begins a formula.
     private Path workbook(String... sheets) throws IOException {
-        Map<String, String> parts = new HashMap<>();
-        StringBuilder names = new StringBuilder();
-        StringBuilder links = new StringBuilder();
-        for (int i = 0; i < sheets.length; i++) {
-            names.append("<sheet name='s#' id='r#'/>".replace("#", Integer.toString(i)));
-            links.append(
-                    "<Relationship Id='r#' Type='x/worksheet' Target='s#.xml'/>".replace("#", Integer.toString(i)));
-            String rows = sheets[i]
-                    .replaceAll("([^,\n]+),?", "<c t='str'><v>$1</v></c>")
-                    .replace(" t='str'><v>=", "><v>")
-                    .replace("\n", "</row><row>");
-            parts.put("xl/s" + i + ".xml", "<worksheet><sheetData><row>" + rows + "</row></sheetData></worksheet>");
-        }
-        parts.put(
-                "_rels/.rels",
-                "<Relationships><Relationship Id='w' Type='x/officeDocument' Target='xl/workbook.xml'/></Relationships>");
-        parts.put("xl/workbook.xml", "<workbook><sheets>" + names + "</sheets></workbook>");
-        parts.put("xl/_rels/workbook.xml.rels", "<Relationships>" + links + "</Relationships>");
         Path path = folder.resolve("list.xlsx");
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(path))) {
-            for (Map.Entry<String, String> part : parts.entrySet()) {
-                zip.putNextEntry(new ZipEntry(part.getKey()));
-                zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
+        try (var book = new XSSFWorkbook();
+                var out = Files.newOutputStream(path)) {
+            var percent = book.createCellStyle();
+            percent.setDataFormat(9);
+            for (String text : sheets) {
+                var sheet = book.createSheet("s" + book.getNumberOfSheets());
+                for (String line : text.lines().toList()) {
+                    var row = sheet.createRow(sheet.getPhysicalNumberOfRows());
+                    for (String value : line.split(",", -1)) {
+                        var cell = row.createCell(row.getPhysicalNumberOfCells());
+                        if (value.startsWith("=")) {
+                            cell.setCellValue(Double.parseDouble(value.replaceAll("[=%]", "")));
+                            cell.setCellStyle(value.endsWith("%") ? percent : null);
+                        } else if (value.startsWith("?")) {
+                            cell.setCellFormula(value.substring(1));
+                        } else {
+                            cell.setCellValue(value);
+                        }
+                    }
+                }
             }
+            book.write(out);
         }
         return path;
     }
 
-    private void assertRefused(String text, String code, String message) {
+    private void assertRefused(Path file, String code, String message) {
         assertThatExceptionOfType(ImportLines.Malformed.class)
-                .isThrownBy(() -> read(text, Map.of()))
+                .isThrownBy(() -> lines(file, Map.of()))
                 .withMessageContaining(message)
                 .extracting(ImportLines.Malformed::code)
                 .isEqualTo(code);
+    }
+
+    private void assertRefused(String text, String code, String message) throws IOException {
+        assertRefused(file(text), code, message);
     }
 
     private static long price(DescriptionUpdate item) {
@@ -369,7 +399,7 @@ class AnyListTest {
 
     private ItemTable open(Path file, Map<String, String> answers, boolean asks) throws IOException {
         ImportOptions options = new ImportOptions(
-                ReadOptions.in("CN"),
+                ReadOptions.in(country),
                 null,
                 "CNY",
                 Instant.EPOCH,

@@ -184,7 +184,7 @@ class ImportLinesTest {
                         f,F,1,1000001,,,
                         g,G,1,,flying,,
                         h,H,1,many,,,
-                        i,"I"x,1,,,,
+                        i,I,1,,,,,x
                         j,J,1,,,6.9E+12,
                         k,K,1,,,,perhaps
                         l,???? 330ml,1,,,,
@@ -203,7 +203,7 @@ class ImportLinesTest {
                         "8 onHand out_of_range",
                         "9 capability not_allowed",
                         "10 onHand malformed",
-                        "11 null malformed",
+                        "11 null too_many_cells",
                         "12 barcode was_number",
                         "13 onSale malformed",
                         "14 name letters_lost",
@@ -300,7 +300,7 @@ class ImportLinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN,zh;q=0.9", "en"})
     void explainsHowToFixEachError(String accepted) throws IOException {
-        List<Line> lines = lines("sku,name,price\n1.0,A,1\n\"b,B,1\nc,C,1,1\nd,,-1\ne,\uFFFD,1\n", IN_FEN);
+        List<Line> lines = lines("sku,name,price\n1.0,A,1\nb,B,x\nc,C,1,1\nd,,-1\ne,\uFFFD,1\n", IN_FEN);
 
         assertThat(lines)
                 .hasSize(5)
