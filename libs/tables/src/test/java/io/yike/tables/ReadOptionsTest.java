@@ -62,7 +62,7 @@ class ReadOptionsTest {
 
     @Test
     void theUserOverrulesTheEncoding() throws IOException {
-        byte[] file = "sku,name\n1,Żółty ser\n".getBytes("windows-1250");
+        byte[] file = "sku,name\n1,Żółty ser\n".getBytes(Charset.forName("windows-1250"));
 
         assertThat(read(file, PORTUGAL).encodings()).contains("windows-1250", "x-windows-949", "GB18030");
         assertThat(names(read(file, PORTUGAL.choosing(null, null, "windows-1250"))))
@@ -74,7 +74,8 @@ class ReadOptionsTest {
         ReadOptions declared = PORTUGAL.declaring(Charset.forName("windows-1250"));
         String file = "sku,name\n1,Żółty ser\n";
 
-        assertThat(names(read(file.getBytes("windows-1250"), declared))).containsExactly("Żółty ser");
+        assertThat(names(read(file.getBytes(Charset.forName("windows-1250")), declared)))
+                .containsExactly("Żółty ser");
         assertThat(names(read(file, declared))).containsExactly("Żółty ser");
     }
 
@@ -83,7 +84,8 @@ class ReadOptionsTest {
         String file = "sku,name\n" + "1,Leite\n".repeat(20_000) + "2,Pão\n";
 
         assertThatExceptionOfType(UnreadableTable.class)
-                .isThrownBy(() -> read(file.getBytes("windows-1252"), PORTUGAL.choosing(null, null, "UTF-8")))
+                .isThrownBy(() ->
+                        read(file.getBytes(Charset.forName("windows-1252")), PORTUGAL.choosing(null, null, "UTF-8")))
                 .withMessageContainingAll("Line 20002:", "parameter encoding");
     }
 

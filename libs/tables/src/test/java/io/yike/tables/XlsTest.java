@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -184,7 +185,8 @@ class XlsTest {
 
         assertThat(rows(GOODS, ReadOptions.in(country))).containsExactly("2 6901234567892|" + name, "3 7");
         assertThat(rows(GOODS, ReadOptions.in(country).choosing(null, null, "ISO-8859-1")))
-                .startsWith("2 6901234567892|" + Cells.clean(new String(name.getBytes(encoding), "ISO-8859-1")));
+                .startsWith("2 6901234567892|"
+                        + Cells.clean(new String(name.getBytes(encoding), StandardCharsets.ISO_8859_1)));
     }
 
     @Test

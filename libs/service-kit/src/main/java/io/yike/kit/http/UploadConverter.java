@@ -27,14 +27,15 @@ final class UploadConverter extends ResourceHttpMessageConverter {
     private static final Pattern NAME = Pattern.compile("yike-upload-([0-9]{1,18})-.*");
 
     UploadConverter() {
-        deleteLeftovers(new File(System.getProperty("java.io.tmpdir", ".")));
+        deleteLeftovers(new File(Objects.requireNonNull(System.getProperty("java.io.tmpdir"))));
     }
 
     /// Deletes the uploads of killed processes, because they may hold personal data. Other users' files stay.
     static void deleteLeftovers(File folder) {
         for (File file : Objects.requireNonNullElse(folder.listFiles(), new File[0])) {
             Matcher name = NAME.matcher(file.getName());
-            if (name.matches() && !isRunningSince(Long.parseLong(name.group(1)), file.lastModified())) {
+            if (name.matches()
+                    && !isRunningSince(Long.parseLong(Objects.requireNonNull(name.group(1))), file.lastModified())) {
                 var _ = file.delete();
             }
         }
