@@ -10,6 +10,8 @@ import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
 import io.yike.store.indexing.StoreIndex;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -253,6 +256,36 @@ class BranchesIT {
 
     private List<String> exceptions(UUID store) {
         return chain.get("/v1/stores/" + store).json().at("/hours/exceptions").findValuesAsString("date");
+    }
+
+    @Test
+    void aWorkbooksBranchClosesAtMidnightAndThePreviewShowsIt() throws IOException {
+        var file = new ByteArrayOutputStream();
+        try (var book = new XSSFWorkbook()) {
+            var time = book.createCellStyle();
+            time.setDataFormat(20);
+            var headings = book.createSheet().createRow(0);
+            var row = headings.getSheet().createRow(1);
+            List.of("reference", "name", "address", "lat", "lng", "opens", "closes")
+                    .forEach(text -> headings.createCell(headings.getPhysicalNumberOfCells())
+                            .setCellValue(text));
+            List.of("9", "Harbour", "Quay 1", "31.2304", "121.4737")
+                    .forEach(text ->
+                            row.createCell(row.getPhysicalNumberOfCells()).setCellValue(text));
+            for (double days : List.of(7 / 24.0, 1.0)) {
+                var cell = row.createCell(row.getPhysicalNumberOfCells());
+                cell.setCellValue(days);
+                cell.setCellStyle(time);
+            }
+            book.write(file);
+        }
+
+        ApiResponse imported = chain.post(path + "/store-imports?datum=wgs84", file.toByteArray(), "text/csv");
+
+        assertThat(counts(imported)).isEqualTo("1/0/0");
+        assertThat(imported.text("/reading/sampleRows/0/values/hours")).isEqualTo("07:00-24:00");
+        assertThat(chain.get("/v1/stores/" + imported.text("/stores/0/storeId")).text("/hours/weekly/0/closes"))
+                .isEqualTo("24:00");
     }
 
     private ApiResponse importList(String query, String csv) {

@@ -25,6 +25,7 @@ final class ListedHours {
     private static final List<String> DAYS = List.of("Mo", "Tu", "We", "Th", "Fr", "Sa", "Su", "Su");
     private static final Pattern CHINESE_DAY = Pattern.compile("(?:周|星期|礼拜)([一二三四五六日天])");
     private static final Pattern HALF_DAY = Pattern.compile("(?i)([0-9]{1,2})(?:[:.]([0-9]{2}))? ?([ap])\\.?m\\.?");
+    private static final Pattern DAY_FRACTION = Pattern.compile("0[.,][0-9]{1,20}");
 
     private ListedHours() {}
 
@@ -43,6 +44,14 @@ final class ListedHours {
         return DailyHours.read(clock)
                 .map(ListedHours::everyDay)
                 .or(() -> WeeklyHours.read(inEnglish(clock)).map(WeeklyHours::toOpeningHours));
+    }
+
+    /// Returns a time of day. A spreadsheet's time becomes a fraction of the day when it loses its format.
+    static String clock(String cell) {
+        return DAY_FRACTION.matcher(cell).matches()
+                ? WireValues.clock(
+                        (int) Math.round(Double.parseDouble(cell.replace(',', '.')) * Opening.MINUTES_PER_DAY))
+                : cell;
     }
 
     /// Writes weekly hours as [#read] reads them, such as `Mo,Tu 08:00-20:00; Sa 09:00-13:00`. Hours that are the same

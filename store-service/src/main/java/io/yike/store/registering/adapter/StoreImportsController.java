@@ -117,7 +117,7 @@ class StoreImportsController implements StoreImportsApi {
             IMPORTS.run(() -> {
                 MemoryBudget.hold(TEXT_BYTES_PER_BYTE * body.contentLength());
                 ImportStores.Run run = importStores.begin(chainId, editor, trial);
-                String text = body.getContentAsString(StandardCharsets.UTF_8).replace("\uFEFF", "");
+                String text = new String(body.getContentAsByteArray(), StandardCharsets.UTF_8).replace("\uFEFF", "");
                 if (NDJSON.matcher(text).lookingAt()) {
                     return readLines(text.lines().limit(StoreTable.MAX_ROWS + 1).toList(), run, profiles, report);
                 }

@@ -160,7 +160,8 @@ record StoreTable(
     private static Optional<OpeningHours> hours(TableRow row) {
         return cell(row, "hours")
                 .or(() -> cell(row, "opens")
-                        .map(opens -> opens + "-" + cell(row, "closes").orElse("")))
+                        .map(opens -> ListedHours.clock(opens) + "-"
+                                + ListedHours.clock(cell(row, "closes").orElse(""))))
                 .map(text -> ListedHours.read(text)
                         .orElseThrow(() -> new UnusableRow(
                                 "hours", "hours_unclear", "Write 07:00-23:00, or Mo-Fr 08:00-20:00; Sa 09:00-13:00")));
