@@ -328,9 +328,9 @@ class CityJourneyIT extends CityTestBase {
             assertThat(api.get("/v1/circles/reading").json().path("version").asInt())
                     .isGreaterThan(version);
         });
-        assertThat(api.get("/v1/circles/reading/table").body()).contains("bookshop,\"书店\",\"Bookshop\",quality,0");
+        assertThat(api.get("/v1/circles/reading/table").body()).contains("bookshop,书店,Bookshop,quality,0");
         assertThat(api.get("/v1/circles/reading/table?version=" + version).body())
-                .contains("bookshop,\"书店\",\"Bookshop\",quality,1");
+                .contains("bookshop,书店,Bookshop,quality,1");
         city.as(UUID.randomUUID())
                 .post("/v1/surveys/" + city.surveyOf("reading") + "/answers", Map.of("satisfied", true));
         assertThat(answers("/v1/circles/reading")).isEqualTo(answers("/v1/circles/reading?version=" + version) + 1);

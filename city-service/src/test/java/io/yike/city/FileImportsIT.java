@@ -105,7 +105,7 @@ class FileImportsIT extends CityTestBase {
                 + "North\0,pharmacy,North\0,30.3701,120.3301,240,\n"
                 + "N".repeat(5_000) + "," + "-".repeat(9_000) + ",a,30.38,120.34,1,\n"
                 + "Pole,pharmacy,a,-90,-180,1,\n"
-                + "\"open\0,quote\n";
+                + "\"closed\0\",quote\n";
 
         for (String path : List.of("/v1/outlet-imports", "/v1/population-imports", "/v1/space-imports")) {
             ApiResponse answer = post(path + "?datum=bd09", file);

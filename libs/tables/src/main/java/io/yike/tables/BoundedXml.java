@@ -29,7 +29,7 @@ abstract class BoundedXml extends XMLFilterImpl {
     private int cellLength;
 
     /// Receives the start of an element, by its name without a prefix.
-    void begin(String element, Attributes attributes) throws UnreadableTable {}
+    abstract void begin(String element, Attributes attributes) throws UnreadableTable;
 
     /// Receives the end of an element, after the content handler.
     void end(String element) throws UnreadableTable {}
@@ -59,9 +59,11 @@ abstract class BoundedXml extends XMLFilterImpl {
         }
     }
 
-    /// The number of characters since the current cell or shared string began.
-    final int cellLength() {
-        return cellLength;
+    /// Tells that the content handler has finished a cell or a shared string, and returns its length.
+    final int endText() {
+        int length = cellLength;
+        cellLength = 0;
+        return length;
     }
 
     /// POI's handlers know only the usual namespace, and not that of Strict Open XML.
@@ -69,7 +71,6 @@ abstract class BoundedXml extends XMLFilterImpl {
     public final void startElement(String uri, String element, String prefixed, Attributes attributes)
             throws SAXException {
         bytesSinceTag = 0;
-        cellLength = element.equals("c") || element.equals("si") ? 0 : cellLength;
         names.add(prefixed);
         for (int i = 0; i < attributes.getLength(); i++) {
             names.add(attributes.getQName(i));

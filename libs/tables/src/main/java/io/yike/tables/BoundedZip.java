@@ -36,7 +36,8 @@ final class BoundedZip extends ZipFileZipEntrySource {
     private static final Pattern INDEX = Pattern.compile(".*\\.rels|\\[content_types]\\.xml");
 
     /// POI would load or check these parts, although they have no cells.
-    private static final Pattern UNUSED = Pattern.compile("docprops/.*|.*/media/.*|.+/.+/_rels/.*");
+    private static final Pattern UNUSED =
+            Pattern.compile("docprops/.*|__macosx/.*|.+/.+/_rels/.*|.*(?<!\\.xml|\\.rels)");
 
     private long contentBytesLeft;
     private long indexBytesLeft = MAX_INDEX_BYTES;

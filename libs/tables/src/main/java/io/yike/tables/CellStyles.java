@@ -36,8 +36,12 @@ final class CellStyles {
     private enum Meaning {
         NUMBER,
         PERCENT,
+        /// A number with a percent sign as plain text.
+        PERCENT_SIGN,
         DATE,
         TIME_OF_DAY,
+        /// A time in Chinese workbooks, and a date in Japanese and Korean ones.
+        TIME_OR_DATE,
         /// Hours that go on counting after 24.
         DURATION
     }
@@ -61,7 +65,8 @@ final class CellStyles {
     private static Meaning builtIn(String id) {
         return switch (id) {
             case "9", "10" -> Meaning.PERCENT;
-            case "18", "19", "20", "21", "32", "33", "34", "35", "45", "47", "55", "56" -> Meaning.TIME_OF_DAY;
+            case "18", "19", "20", "21", "32", "33", "45", "47" -> Meaning.TIME_OF_DAY;
+            case "34", "35", "55", "56" -> Meaning.TIME_OR_DATE;
             case "46" -> Meaning.DURATION;
             default -> id.matches("1[4-7]|22|2[7-9]|3[016]|5[0-478]") ? Meaning.DATE : Meaning.NUMBER;
         };
@@ -72,6 +77,9 @@ final class CellStyles {
         // "Percent" is a named format of XML Spreadsheet 2003.
         if (signs.contains("%") || signs.equals("percent")) {
             return Meaning.PERCENT;
+        }
+        if (code.contains("\"%\"") || code.contains("\\%")) {
+            return Meaning.PERCENT_SIGN;
         }
         if (signs.contains("y") || signs.contains("d")) {
             return Meaning.DATE;
@@ -94,11 +102,13 @@ final class CellStyles {
         Format format = style >= 0 && style < byStyle.size() ? byStyle.get(style) : new Format(Meaning.NUMBER, 0);
         Meaning meaning = format.meaning();
         boolean isDays = meaning != Meaning.NUMBER && DAYS.matcher(number).matches();
-        if (meaning == Meaning.PERCENT && PLAIN.matcher(number).matches()) {
-            grid.text(
-                    row,
-                    column,
-                    Figure.unambiguous(new BigDecimal(number).movePointRight(2).toPlainString()) + '%');
+        if (isDays && meaning == Meaning.TIME_OR_DATE) {
+            meaning = Double.parseDouble(number) > 1 ? Meaning.DATE : Meaning.TIME_OF_DAY;
+        }
+        if ((meaning == Meaning.PERCENT || meaning == Meaning.PERCENT_SIGN)
+                && PLAIN.matcher(number).matches()) {
+            BigDecimal percent = new BigDecimal(number).movePointRight(meaning == Meaning.PERCENT ? 2 : 0);
+            grid.text(row, column, Figure.unambiguous(percent.toPlainString()) + '%');
         } else if (isDays && (meaning == Meaning.TIME_OF_DAY || meaning == Meaning.DURATION)) {
             grid.text(row, column, clock(Double.parseDouble(number), meaning));
         } else if (isDays && meaning == Meaning.DATE && countsFrom1904) {

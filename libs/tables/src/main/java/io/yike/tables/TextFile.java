@@ -100,12 +100,19 @@ public final class TextFile {
                 throw new UnreadableTable(Kind.UNKNOWN_ENCODING, chosen);
             }
         }
-        Charset found = detected == null ? null : Charset.forName(detected, null);
+        Charset found = common(detected);
         Charset declared = options.declared();
         if (declared != null && !isUnicode(superset(declared)) && (found == null || !isUnicode(found))) {
             return superset(declared);
         }
         return found == null ? StandardCharsets.UTF_8 : superset(found);
+    }
+
+    /// Returns the detector's result if it is one of the common encodings. For a few Chinese words or accented
+    /// letters, the detector may name one that no spreadsheet saves, such as KOI8-R.
+    static @Nullable Charset common(@Nullable String detected) {
+        Charset found = detected == null ? null : Charset.forName(detected, null);
+        return found != null && COMMON.contains(superset(found).name()) ? found : null;
     }
 
     private static boolean isUnicode(Charset encoding) {

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -28,6 +29,9 @@ final class TextRecords implements Records {
             CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).get();
     private static final CSVFormat LENIENT =
             STRICT.builder().setTrailingData(true).setLenientEof(true).get();
+
+    /// Matches the punctuation of a sentence, and the end of an HTML entity.
+    private static final Pattern PROSE = Pattern.compile("[,;] \\p{L}|&#?\\w{1,8};");
 
     private final CSVParser parser;
     private final Iterator<CSVRecord> records;
@@ -86,17 +90,26 @@ final class TextRecords implements Records {
     private boolean hasSwallowedLines(List<String> cells) {
         for (int i = 0; columns > 1 && i < Math.min(cells.size(), columns); i++) {
             List<String> lines = cells.get(i).lines().toList();
-            if (lines.size() > 1
-                    && i + 1 + separators(lines.getFirst()) == columns
-                    && separators(lines.getLast()) + cells.size() - i == columns) {
+            if (lines.size() < 2) {
+                continue;
+            }
+            int missing =
+                    columns - 1 - i - separators(PROSE.matcher(lines.getFirst()).replaceAll(""));
+            int before = separators(lines.getLast());
+            // Rows may lack their last cells, or have one too many.
+            boolean endsARow = missing >= -1 && missing <= 2 && missing < columns - 1 - i;
+            boolean beginsARow = before == i || before + cells.size() - i == columns;
+            if (i == columns - 1
+                    ? separators(PROSE.matcher(lines.getLast()).replaceAll("")) == i
+                    : endsARow && beginsARow) {
                 return true;
             }
         }
         return false;
     }
 
-    private long separators(String text) {
-        return text.chars().filter(letter -> letter == separator).count();
+    private int separators(String text) {
+        return (int) text.chars().filter(letter -> letter == separator).count();
     }
 
     @Override

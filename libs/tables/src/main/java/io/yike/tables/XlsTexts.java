@@ -61,7 +61,7 @@ final class XlsTexts {
     Charset encoding(ReadOptions options) throws UnreadableTable {
         detector.dataEnd();
         String detected = detector.getDetectedCharset();
-        if (detected == null && declared == null && options.encoding() == null) {
+        if (TextFile.common(detected) == null && declared == null && options.encoding() == null) {
             throw new UnreadableTable(Kind.ENCODING_UNCLEAR, "");
         }
         return TextFile.choose(options.declaring(declared), detected);

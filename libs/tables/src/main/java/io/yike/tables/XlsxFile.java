@@ -134,14 +134,26 @@ final class XlsxFile {
     /// Counts the shared strings against the memory budget while POI collects them.
     private final class TextList extends BoundedXml {
 
+        private boolean isInText;
+
         private TextList(ReadOnlySharedStringsTable texts) {
             setContentHandler(texts);
+        }
+
+        /// POI would store a text once for each string that encloses it.
+        @Override
+        void begin(String element, Attributes attributes) throws UnreadableTable {
+            if (isInText && element.equals("si")) {
+                throw new UnreadableTable(Kind.DAMAGED_WORKBOOK, "");
+            }
+            isInText |= element.equals("si");
         }
 
         @Override
         void end(String element) {
             if (element.equals("si")) {
-                textMemory.add(BYTES_PER_TEXT + (long) Character.BYTES * cellLength());
+                isInText = false;
+                textMemory.add(BYTES_PER_TEXT + (long) Character.BYTES * endText());
             }
         }
     }

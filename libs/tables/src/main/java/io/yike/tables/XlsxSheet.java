@@ -10,6 +10,7 @@ import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.xssf.eventusermodel.XSSFSheetXMLHandler;
 import org.apache.poi.xssf.eventusermodel.XSSFSheetXMLHandler.SheetContentsHandler;
 import org.apache.poi.xssf.model.SharedStrings;
+import org.apache.poi.xssf.usermodel.XSSFRichTextString;
 import org.jspecify.annotations.Nullable;
 import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
@@ -19,8 +20,10 @@ import org.xml.sax.SAXException;
 final class XlsxSheet extends BoundedXml implements SheetContentsHandler {
 
     /// Matches the formula of a column's total. Imports skip rows of totals, so it needs no result.
-    private static final Pattern TOTAL =
-            Pattern.compile("=?(?:SUM\\(|SUBTOTAL\\([0-9]+,)\\$?([A-Z]+)\\$?[0-9]+:\\$?\\1\\$?[0-9]+\\)");
+    private static final Pattern TOTAL = Pattern.compile(
+            "=?(?:SUBTOTAL\\(.*|(?:SUM|AVERAGE|COUNTA?|MIN|MAX)\\(\\$?([A-Z]+)\\$?[0-9]+:\\$?\\1\\$?[0-9]+\\))");
+
+    private static final int LONGEST_TOTAL = 1_000;
 
     private final Grid grid;
     private final CellStyles styles;
@@ -36,6 +39,7 @@ final class XlsxSheet extends BoundedXml implements SheetContentsHandler {
     private String value = "";
     private @Nullable StringBuilder formula;
     private boolean hasResult;
+    private boolean isInValue;
     private boolean isInFormula;
     private boolean isInPronunciation;
 
@@ -62,12 +66,14 @@ final class XlsxSheet extends BoundedXml implements SheetContentsHandler {
 
     @Override
     public void cell(@Nullable String address, @Nullable String stored, @Nullable Comment comment) {
+        endText();
         value = Objects.requireNonNullElse(stored, "");
         hasResult = !value.isBlank() || type.equals("str");
     }
 
     @Override
     void begin(String element, Attributes attributes) {
+        isInValue = element.equals("v") || element.equals("t");
         switch (element) {
             case "c" -> beginCell(attributes);
             case "f" -> {
@@ -96,10 +102,10 @@ final class XlsxSheet extends BoundedXml implements SheetContentsHandler {
 
     @Override
     public void characters(char[] letters, int from, int length) throws SAXException {
-        if (isInFormula && formula != null) {
+        if (isInFormula && formula != null && formula.length() < LONGEST_TOTAL) {
             formula.append(letters, from, length);
         }
-        if (!isInPronunciation) {
+        if (isInValue && !isInPronunciation) {
             super.characters(letters, from, length);
         }
     }
@@ -107,6 +113,7 @@ final class XlsxSheet extends BoundedXml implements SheetContentsHandler {
     @Override
     void end(String element) throws UnreadableTable {
         isInFormula = false;
+        isInValue = false;
         isInPronunciation &= !element.equals("rPh");
         if (!element.equals("c")) {
             return;
@@ -120,6 +127,7 @@ final class XlsxSheet extends BoundedXml implements SheetContentsHandler {
                 case "n" -> styles.put(grid, row, column, style, value.strip());
                 case "b" -> grid.text(row, column, value.toLowerCase(Locale.ROOT));
                 case "e" -> grid.text(row, column, value.replace("ERROR:", ""));
+                case "str" -> grid.text(row, column, new XSSFRichTextString(value).getString());
                 default -> grid.text(row, column, value);
             }
         }

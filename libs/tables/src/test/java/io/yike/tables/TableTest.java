@@ -98,6 +98,30 @@ class TableTest {
                 .withMessageStartingWith("Line 3: A quote");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1,\"Pizza,9\n2,TV 27\",25,2",
+                "1,\"Pizza, large,9,5\n2,TV 27\",25",
+                "1,\"Pizza,9,5\n2,TV 27\",25,2,"
+            })
+    void findsStrayQuotesInRowsOfOtherLengths(String rows) {
+        assertUnreadable(Kind.STRAY_QUOTE, ("sku,name,price,onHand\n" + rows).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void readsSentencesWithAsManyCommasAsARow() throws IOException {
+        assertThat(read(
+                        "sku,name,price,details\n1,Cake,6,\"Home-made.\nFlour, eggs, sugar, orange\"\n",
+                        StandardCharsets.UTF_8))
+                .containsExactly("1|Cake|6|-");
+    }
+
+    @Test
+    void asksForTheEncodingOfAFewWordsThatTheDetectorTakesForRussian() {
+        assertUnreadable(Kind.ENCODING_UNCLEAR, "sku,name\n1,可口可乐\n".getBytes(GB18030));
+    }
+
     @Test
     void readsLiteralAndEscapedQuotes() throws IOException {
         assertThat(read(

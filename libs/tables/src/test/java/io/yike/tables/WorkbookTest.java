@@ -193,6 +193,8 @@ class WorkbookTest {
         assertUnreadable(Kind.TOO_LARGE);
         zip(heading + "<!--" + "<".repeat(2_000_000) + "-->", "");
         assertUnreadable(Kind.TOO_LARGE);
+        zip(heading + "<is>" + (part + "<c/>").repeat(300) + "</is>", "");
+        assertUnreadable(Kind.TOO_LARGE);
         zip(heading, "<si>" + part.repeat(300) + "</si>");
         assertUnreadable(Kind.TOO_LARGE);
         zip(heading, ("<si>" + part + "</si>").repeat(4_500));
@@ -230,10 +232,13 @@ class WorkbookTest {
         zip(
                 Map.of(
                         "xl/book2.xml",
-                                "<workbook><sheet name='h' state='hidden' id='r9'/><sheet name='a' id='r1'/></workbook>",
-                        "docProps/core.xml", "<broken",
+                        "<workbook><sheet name='h' state='hidden' id='r9'/><sheet name='a' id='r1'/></workbook>",
+                        "docProps/core.xml",
+                        "<broken",
+                        ".DS_Store",
+                        "",
                         "xl/sheet.xml",
-                                sheet("<row><c t='str'><v>sku</v></c></row><row><c t='e'><v>#N/A</v></c></row>")),
+                        sheet("<row><c t='str'><v>sku</v></c></row><row><c t='e'><v>#N/A</v></c></row>")),
                 '\\');
 
         assertThat(rows()).containsExactly("2 #N/A|-|-|-");
@@ -262,7 +267,7 @@ class WorkbookTest {
             yyyy-mm-dd h:mm         | 46380.5    | 46380.5
             0%                      | 0.1        | 10%
             0.00%                   | 0.08875    | 8.8750%
-            0\\%                  | 10         | 10
+            0\\%                  | 0.5        | 0.5%
             [$CHF] 0.00             | 0.5        | 0.5""")
     void aCellMeansWhatItsFormatShows(String format, double stored, String meaning) throws IOException {
         save(book -> {
