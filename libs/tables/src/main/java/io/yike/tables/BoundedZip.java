@@ -51,6 +51,9 @@ final class BoundedZip extends ZipFileZipEntrySource {
     static BoundedZip open(Path file) throws IOException {
         // The JDK counts the parts without making objects of them.
         try (java.util.zip.ZipFile parts = new java.util.zip.ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
+            if (parts.getEntry("mimetype") != null && parts.getEntry("content.xml") != null) {
+                throw new UnreadableTable(Kind.OPEN_DOCUMENT, "");
+            }
             if (parts.size() > MAX_PARTS) {
                 throw new UnreadableTable(Kind.TOO_LARGE, "");
             }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import javax.xml.parsers.ParserConfigurationException;
-import org.apache.poi.openxml4j.exceptions.ODFNotOfficeXmlFileException;
 import org.apache.poi.openxml4j.exceptions.OpenXML4JException;
 import org.apache.poi.openxml4j.opc.OPCPackage;
 import org.apache.poi.openxml4j.opc.PackagePart;
@@ -43,8 +42,6 @@ final class XlsxFile {
         XlsxFile file = new XlsxFile();
         try (BoundedZip zip = BoundedZip.open(path)) {
             return file.read(OPCPackage.open(zip));
-        } catch (ODFNotOfficeXmlFileException openDocument) {
-            throw new UnreadableTable(Kind.OPEN_DOCUMENT, "");
         } catch (IOException
                 | SAXException
                 | ParserConfigurationException

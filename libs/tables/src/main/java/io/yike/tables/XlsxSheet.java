@@ -106,7 +106,9 @@ final class XlsxSheet extends BoundedXml implements SheetContentsHandler {
             formula.append(letters, from, length);
         }
         if (isInValue && !isInPronunciation) {
-            super.characters(letters, from, length);
+            // POI takes anything but 0 for true.
+            boolean isFalse = type.equals("b") && length > 0 && letters[from] == 'f';
+            super.characters(isFalse ? new char[] {'0'} : letters, isFalse ? 0 : from, isFalse ? 1 : length);
         }
     }
 

@@ -248,7 +248,6 @@ class WorkbookTest {
     void asksForAnOpenDocumentToBeSavedAsXlsx() throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             part(zip, "mimetype", "application/vnd.oasis.opendocument.spreadsheet");
-            part(zip, "settings.xml", "<a/>");
             part(zip, "content.xml", "<a/>");
         }
 
@@ -350,10 +349,10 @@ class WorkbookTest {
                 <row><c t='s'><v>0</v></c><c t='s'><v>1</v></c></row>
                 <row><c><v>1</v></c><c t='s'><v>2</v></c></row>
                 <row><c><v>2</v></c><c t='inlineStr'><is><t>牛奶</t><rPh><t>niunai</t></rPh></is></c></row>
-                <row><c><v>3</v></c><c t='s'><v/></c></row>
+                <row><c t='b'><v>false</v></c><c t='s'><v/></c></row>
                 <row><c><v>4</v></c><c t='inlineStr'><is><t>a_x005F_x000D__x0000__xD800_</t></is></c></row>""", "<si><t>sku</t></si><si><t>name</t></si><si><t>Milk_x000D_</t></si>");
 
-        assertThat(rows()).containsExactly("2 1|Milk|-|-", "3 2|牛奶|-|-", "4 3|-|-|-", "5 4|a_x000D_?|-|-");
+        assertThat(rows()).containsExactly("2 1|Milk|-|-", "3 2|牛奶|-|-", "4 false|-|-|-", "5 4|a_x000D_?|-|-");
     }
 
     @Test

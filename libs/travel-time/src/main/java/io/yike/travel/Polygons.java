@@ -10,9 +10,8 @@ import org.locationtech.jts.noding.BasicSegmentString;
 import org.locationtech.jts.noding.FastSegmentSetIntersectionFinder;
 import org.locationtech.jts.noding.SegmentIntersectionDetector;
 
-/// Plane geometry for domain code, which may not use JTS itself. A polygon is the list of its corners, joined in order
-/// by
-/// straight lines in latitude and longitude.
+/// Plane geometry for domain code, which may not use JTS itself. A polygon is the list of its corners, joined in
+/// order by straight lines in latitude and longitude.
 public final class Polygons {
 
     private static final GeometryFactory PLANE = new GeometryFactory();

@@ -141,7 +141,7 @@ record Discount(ColumnContent column, Kind kind, @Nullable ColumnContent kinds, 
             case PRICE -> number;
             case PERCENT -> lessPercent(regular, number, digits.length() < cell.length());
             case AMOUNT -> regular.subtract(number);
-            case SHARE -> regular.multiply(share(number));
+            case SHARE -> regular.multiply(cell.matches(".*[%％]") ? number.movePointLeft(2) : share(number));
             case ROWS ->
                 kinds != null && AMOUNT.isIn(kinds.cell(row))
                         ? regular.subtract(number)

@@ -73,6 +73,7 @@ class AmbiguousListsTest {
         "Desconto, 0.1, 4:percent, 1800",
         "折扣, 8.5折, 4:share, 1700",
         "折扣, 85, 4:share, 1700",
+        "折扣, 10%, 4:share, 200",
         "促销价, 16.8, 4:price, 1680"
     })
     void appliesADiscountAsTheStoreReadsIt(String heading, String cell, String answer, int price) throws IOException {
