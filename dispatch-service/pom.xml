@@ -85,13 +85,6 @@
       <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-xml</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <!-- Its older version would replace that of libs/tables in the service's jar. -->
-          <groupId>org.codehaus.woodstox</groupId>
-          <artifactId>stax2-api</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <!-- For s3proxy. -->
