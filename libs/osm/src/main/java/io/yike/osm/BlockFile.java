@@ -3,7 +3,6 @@ package io.yike.osm;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import crosby.binary.Osmformat.HeaderBlock;
-import crosby.binary.Osmformat.PrimitiveBlock;
 import crosby.binary.file.BlockInputStream;
 import crosby.binary.file.BlockReaderAdapter;
 import crosby.binary.file.FileBlock;
@@ -25,26 +24,24 @@ final class BlockFile implements BlockReaderAdapter {
     private final Path file;
     private final FileChannel channel;
     private final BlockHandler<HeaderBlock> header;
-    private final BlockHandler<PrimitiveBlock> data;
+    private final BlockHandler<ByteString> data;
 
     /// The end of the last complete block. osmpbf itself takes a truncated file for a complete one.
     private long end;
 
     interface BlockHandler<T> {
 
-        void read(T block) throws UnreadableExtract;
+        void read(T block) throws IOException;
     }
 
-    private BlockFile(
-            Path file, FileChannel channel, BlockHandler<HeaderBlock> header, BlockHandler<PrimitiveBlock> data) {
+    private BlockFile(Path file, FileChannel channel, BlockHandler<HeaderBlock> header, BlockHandler<ByteString> data) {
         this.file = file;
         this.channel = channel;
         this.header = header;
         this.data = data;
     }
 
-    static void read(Path file, BlockHandler<HeaderBlock> header, BlockHandler<PrimitiveBlock> data)
-            throws IOException {
+    static void read(Path file, BlockHandler<HeaderBlock> header, BlockHandler<ByteString> data) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new UnreadableExtract(file, "does not exist or is not a file.");
         }
@@ -94,7 +91,7 @@ final class BlockFile implements BlockReaderAdapter {
             } else if (end == 0) {
                 throw new UnreadableExtract(file, NO_EXTRACT);
             } else if (block.getType().equals("OSMData")) {
-                data.read(PrimitiveBlock.parseFrom(content));
+                data.read(content);
             }
             end = channel.position();
         } catch (IOException failure) {

@@ -1,6 +1,8 @@
 package io.yike.osm;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.WireFormat;
 import crosby.binary.Osmformat.DenseNodes;
 import crosby.binary.Osmformat.HeaderBBox;
 import crosby.binary.Osmformat.HeaderBlock;
@@ -34,6 +36,7 @@ public final class Elements {
     private final Path file;
     private final Set<Type> types;
     private final Visitor visitor;
+    private boolean hasLocationsOnWays;
 
     // The current block.
     private PrimitiveBlock block = PrimitiveBlock.getDefaultInstance();
@@ -88,6 +91,7 @@ public final class Elements {
                                 + "Use an ordinary extract of current data, without history.");
             }
         }
+        hasLocationsOnWays = header.getOptionalFeaturesList().contains("LocationsOnWays");
         if (header.hasBbox()) {
             HeaderBBox box = header.getBbox();
             visitor.box(
@@ -99,12 +103,25 @@ public final class Elements {
         }
     }
 
-    private void block(PrimitiveBlock next) throws UnreadableExtract {
-        block = next;
+    /// Parses only the groups of the wanted types. A group has elements of one type, which is its first field.
+    private void block(ByteString content) throws IOException {
+        UnknownFieldSet fields = UnknownFieldSet.parseFrom(content);
+        List<ByteString> groups =
+                fields.getField(PrimitiveBlock.PRIMITIVEGROUP_FIELD_NUMBER).getLengthDelimitedList().stream()
+                        .filter(group -> !group.isEmpty() && isWanted(WireFormat.getTagFieldNumber(group.byteAt(0))))
+                        .toList();
+        if (groups.isEmpty()) {
+            return;
+        }
+        block = PrimitiveBlock.parseFrom(fields.toBuilder()
+                .clearField(PrimitiveBlock.PRIMITIVEGROUP_FIELD_NUMBER)
+                .build()
+                .toByteString());
         strings = block.getStringtable().getSList().stream()
                 .map(ByteString::toStringUtf8)
                 .toList();
-        for (PrimitiveGroup group : block.getPrimitivegroupList()) {
+        for (ByteString bytes : groups) {
+            PrimitiveGroup group = PrimitiveGroup.parseFrom(bytes);
             if (types.contains(Type.NODE)) {
                 nodes(group);
             }
@@ -118,6 +135,15 @@ public final class Elements {
                 relation(relation);
             }
         }
+    }
+
+    private boolean isWanted(int field) {
+        return switch (field) {
+            case PrimitiveGroup.WAYS_FIELD_NUMBER ->
+                types.contains(Type.WAY) || (hasLocationsOnWays && types.contains(Type.NODE));
+            case PrimitiveGroup.RELATIONS_FIELD_NUMBER -> types.contains(Type.RELATION);
+            default -> types.contains(Type.NODE);
+        };
     }
 
     private void nodes(PrimitiveGroup group) throws UnreadableExtract {

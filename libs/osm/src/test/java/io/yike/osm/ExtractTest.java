@@ -78,8 +78,10 @@ class ExtractTest {
                 .addAllLat(differences(10, 20, 40, 50))
                 .addAllLon(differences(0, 0, 0, 0));
         var way = Way.newBuilder().setId(1).addAllRefs(differences(1, 2, 3, 4, 5));
-        Path file =
-                raw("DenseNodes", PrimitiveGroup.newBuilder().setDense(nodes).addWays(way));
+        Path file = raw(
+                "DenseNodes",
+                PrimitiveGroup.newBuilder().setDense(nodes),
+                PrimitiveGroup.newBuilder().addWays(way));
 
         Extract<String> extract = Extract.read(file, 100, _ -> "way");
 
@@ -170,13 +172,18 @@ class ExtractTest {
                 .hasMessageContaining(reason);
     }
 
-    private Path raw(String requiredFeature, PrimitiveGroup.Builder elements) throws IOException {
+    private Path raw(String requiredFeature, PrimitiveGroup.Builder... groups) throws IOException {
         return ExtractWriter.write(
                 file(),
-                HeaderBlock.newBuilder().addRequiredFeatures(requiredFeature).build(),
+                HeaderBlock.newBuilder()
+                        .addRequiredFeatures(requiredFeature)
+                        .addOptionalFeatures("LocationsOnWays")
+                        .build(),
                 PrimitiveBlock.newBuilder()
                         .setStringtable(StringTable.getDefaultInstance())
-                        .addPrimitivegroup(elements)
+                        .addAllPrimitivegroup(Arrays.stream(groups)
+                                .map(PrimitiveGroup.Builder::build)
+                                .toList())
                         .build());
     }
 
