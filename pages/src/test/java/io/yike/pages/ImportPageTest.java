@@ -81,6 +81,7 @@ class ImportPageTest extends PageTest {
         assertThat(sheet).containsText("Line 381: The text cannot be read. Choose its encoding");
         assertThat(sheet.getByLabel("Text encoding")).containsText("Korean (windows-949)");
         assertThat(Browsers.obstacles(page)).isEmpty();
+        screenshot(page, "import-encoding");
         sheet.getByLabel("Text encoding").selectOption("windows-1252");
 
         assertThat(sheet).containsText("Pão");

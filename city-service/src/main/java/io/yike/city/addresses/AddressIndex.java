@@ -3,7 +3,6 @@ package io.yike.city.addresses;
 import io.yike.city.addresses.NameAligner.Alignment;
 import io.yike.city.addresses.Place.Kind;
 import io.yike.travel.Coordinate;
-import io.yike.travel.PointIndex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -41,15 +40,8 @@ public final class AddressIndex {
     private final List<Site> siteByNameIndex = new ArrayList<>();
     private final NameGrams grams;
     private final NumberedNames numberedNames;
-    private final PointIndex<SitePoint> points;
+    private final PointGrid grid;
     private final Set<String> townKeys;
-
-    private record SitePoint(Site site, Site.Point point) {
-
-        Coordinate position() {
-            return site.position(point);
-        }
-    }
 
     AddressIndex(List<SiteDraft.Built> sites, NumberedNames numberedNames, Set<String> townKeys) {
         this.numberedNames = numberedNames;
@@ -61,11 +53,7 @@ public final class AddressIndex {
             }
         }
         grams = new NameGrams(names);
-        points = new PointIndex<>(
-                sites.stream()
-                        .map(SiteDraft.Built::site)
-                        .flatMap(site -> site.points().stream().map(point -> new SitePoint(site, point))),
-                SitePoint::position);
+        grid = new PointGrid(sites.stream().map(SiteDraft.Built::site).toList());
     }
 
     public boolean isEmpty() {
@@ -132,10 +120,9 @@ public final class AddressIndex {
     /// Returns the name of the nearest street that the place's own name does not contain.
     Optional<String> otherStreetAt(Place place, AddressStyle style) {
         TreeMap<Double, String> byDistance = new TreeMap<>();
-        points.around(place.point(), 2 * LOOKUP_METRES).forEach(near -> {
-            Site site = near.site();
+        grid.visit(place.point(), 2 * LOOKUP_METRES, (site, point) -> {
             if (site.kind() == Kind.STREET && !place.name().contains(site.nameIn(style))) {
-                byDistance.put(near.position().metresTo(place.point()), site.nameIn(style));
+                byDistance.put(site.position(point).metresTo(place.point()), site.nameIn(style));
             }
         });
         return byDistance.values().stream().findFirst();
@@ -146,10 +133,8 @@ public final class AddressIndex {
     public List<Match> lookUp(Coordinate position, AddressStyle style, int limit) {
         List<Match> houses = new ArrayList<>();
         IdentityHashMap<Site, Match> others = new IdentityHashMap<>();
-        points.around(position, LOOKUP_METRES).forEach(near -> {
-            Site site = near.site();
-            Site.Point point = near.point();
-            double metres = near.position().metresTo(position);
+        grid.visit(position, LOOKUP_METRES, (site, point) -> {
+            double metres = site.position(point).metresTo(position);
             if (metres > LOOKUP_METRES) {
                 return;
             }

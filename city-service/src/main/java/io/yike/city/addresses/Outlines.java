@@ -2,11 +2,11 @@ package io.yike.city.addresses;
 
 import io.yike.osm.Line;
 import io.yike.travel.Coordinate;
-import io.yike.travel.Polygons;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.locationtech.jts.algorithm.RayCrossingCounter;
+import org.locationtech.jts.geom.CoordinateXY;
 import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.index.strtree.STRtree;
 
@@ -24,7 +24,9 @@ public final class Outlines<T> {
     public void add(List<Line> rings, T value) {
         for (Line ring : rings) {
             Envelope box = new Envelope();
-            corners(ring).forEach(corner -> box.expandToInclude(corner.longitude(), corner.latitude()));
+            for (int corner = 0; corner < ring.size(); corner++) {
+                box.expandToInclude(ring.longitude(corner), ring.latitude(corner));
+            }
             if (ring.isClosed() && box.getArea() <= MAX_EXTENT) {
                 outlines.insert(box, new Outline<>(ring, box.getArea(), value));
             }
@@ -36,15 +38,19 @@ public final class Outlines<T> {
         List<Outline<T>> near =
                 outlines.query(new Envelope(point.longitude(), point.longitude(), point.latitude(), point.latitude()));
         return near.stream()
-                .filter(outline -> Polygons.covers(corners(outline.ring()), point))
+                .filter(outline -> covers(outline.ring(), point))
                 .min(Comparator.comparingDouble(Outline::extent))
                 .map(Outline::value)
                 .orElse(null);
     }
 
-    private static List<Coordinate> corners(Line ring) {
-        return IntStream.range(0, ring.size())
-                .mapToObj(corner -> new Coordinate(ring.latitude(corner), ring.longitude(corner)))
-                .toList();
+    private static boolean covers(Line ring, Coordinate point) {
+        var crossings = new RayCrossingCounter(new CoordinateXY(point.longitude(), point.latitude()));
+        for (int to = 1; to < ring.size(); to++) {
+            crossings.countSegment(
+                    new CoordinateXY(ring.longitude(to - 1), ring.latitude(to - 1)),
+                    new CoordinateXY(ring.longitude(to), ring.latitude(to)));
+        }
+        return crossings.isPointInPolygon();
     }
 }

@@ -46,7 +46,7 @@ class CityAddresses {
     private static final long HEAP_BYTES_PER_POINT = 900;
 
     /// The memory of a listed address in the index.
-    private static final long BYTES_PER_LISTED_ADDRESS = 760;
+    private static final long BYTES_PER_LISTED_ADDRESS = 700;
 
     private final AddressList list;
     private final Outlets outlets;

@@ -1,7 +1,6 @@
 package io.yike.city.skills;
 
 import io.yike.travel.Coordinate;
-import io.yike.travel.PointIndex;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
