@@ -111,51 +111,51 @@
 
     <!-- The version of the parent POM; DependenciesTest compares them. -->
     <spring-boot.version>4.2.1</spring-boot.version>
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
     <postgres-binaries.version>18.7.0</postgres-binaries.version>
     <postgres-binaries-mac.version>18.6.0</postgres-binaries-mac.version>
     <embedded-redis.version>0.9.1</embedded-redis.version>
     <qpid-broker.version>10.1.0</qpid-broker.version>
-    <wiremock.version>3.13.2</wiremock.version>
+    <wiremock.version>3.13.3</wiremock.version>
     <wiremock-spring-boot.version>4.2.2</wiremock-spring-boot.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <swagger-ui.version>5.34.1</swagger-ui.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
     <lit-html.version>3.3.2</lit-html.version>
-    <pdfbox.version>3.0.5</pdfbox.version>
-    <playwright.version>1.64.0</playwright.version>
-    <axe.version>4.10.2</axe.version>
-    <libphonenumber.version>9.0.43</libphonenumber.version>
-    <greenmail.version>2.1.13</greenmail.version>
-    <ical4j.version>4.4.0</ical4j.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
+    <playwright.version>1.66.1</playwright.version>
+    <axe.version>4.11.3</axe.version>
+    <libphonenumber.version>9.0.46</libphonenumber.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <ical4j.version>4.5.2</ical4j.version>
     <jts.version>1.20.0</jts.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <cloudevents.version>4.0.1</cloudevents.version>
-    <standardwebhooks.version>1.2.0</standardwebhooks.version>
+    <cloudevents.version>5.1.0</cloudevents.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <picocli.version>4.7.7</picocli.version>
     <uuid-creator.version>6.1.1</uuid-creator.version>
-    <awssdk.version>2.57.8</awssdk.version>
-    <s3proxy.version>4.1.0</s3proxy.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <s3proxy.version>4.4.0</s3proxy.version>
     <lucene.version>10.6.0</lucene.version>
-    <zxing.version>3.5.4</zxing.version>
+    <zxing.version>3.6.0</zxing.version>
     <wechatpay-java.version>0.2.17</wechatpay-java.version>
     <alipay-sdk.version>4.40.734.ALL</alipay-sdk.version>
+    <!-- Tests compare requests with this library, so it is the release for the API version in StripeApi. -->
     <stripe-java.version>31.1.0</stripe-java.version>
 
     <!-- Later patches than Spring Boot's. Remove each when Spring Boot has caught up. -->
     <commons-codec.version>1.23.0</commons-codec.version>
-    <rabbitmq-client.version>5.38.0</rabbitmq-client.version>
+    <rabbitmq-client.version>5.39.0</rabbitmq-client.version>
     <derby.version>10.17.1.0</derby.version>
     <!-- Later than the versions that Qpid and Spring Cloud bring. -->
     <bouncycastle.version>1.87</bouncycastle.version>
 
-    <openapi-generator.version>7.25.0</openapi-generator.version>
-    <spotless.version>3.11.0</spotless.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <spotless.version>3.12.0</spotless.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <error-prone.version>2.52.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -466,6 +466,29 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>require-versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless.version}</version>
@@ -555,33 +578,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- ./mvnw runs Maven on JDK 25. A Maven on an older JDK finds that JDK here, and starts a compiler for each module. -->
-      <id>other-jdk</id>
-      <activation>
-        <jdk>[1.8,25)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>${maven-toolchains-plugin.version}</version>
-            <executions>
-              <execution>
-                <id>find-jdk-25</id>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
     <profile>

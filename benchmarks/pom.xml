@@ -178,7 +178,7 @@
       <!-- The baseline for travel times on streets. -->
       <groupId>com.graphhopper</groupId>
       <artifactId>graphhopper-core</artifactId>
-      <version>11.0</version>
+      <version>11.1</version>
     </dependency>
     <dependency>
       <!-- Baselines for nearest-neighbour search. -->
@@ -199,7 +199,7 @@
       <!-- Annotations on classes of the PostgreSQL driver; javac warns where it cannot find them. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.52.1</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

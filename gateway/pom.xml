@@ -14,7 +14,7 @@
   <name>Yike gateway</name>
 
   <properties>
-    <commonmark.version>0.29.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
   </properties>
 
   <dependencies>

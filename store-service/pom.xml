@@ -42,7 +42,7 @@
       <!-- Annotations on classes of the PostgreSQL driver; javac warns if it cannot find them. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.55.1</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

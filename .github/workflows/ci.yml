@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04
     # .ci/run installs Debian's packages, and Ubuntu has Chromium only as a snap.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g
     timeout-minutes: 90
     env:

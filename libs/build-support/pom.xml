@@ -15,8 +15,6 @@
 
   <properties>
     <unit.tags>${tooling.tags}</unit.tags>
-    <!-- The summary runs inside Maven, whose JDK may be 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
     <test.jvm.extra>
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED

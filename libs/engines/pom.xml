@@ -26,7 +26,7 @@
     <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
-      <version>1.11</version>
+      <version>1.13</version>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
@@ -36,7 +36,7 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.52.1</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <!-- Only for its Redis programs, which are static on Linux and need only the system library on macOS. -->

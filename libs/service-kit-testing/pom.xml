@@ -83,7 +83,7 @@
       <!-- Annotations on classes of the PostgreSQL driver; javac warns where it cannot find them. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.52.1</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -62,7 +62,7 @@
       <!-- Annotations on classes of the PostgreSQL driver and of Spring Cloud; javac warns where it cannot find them. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.52.1</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

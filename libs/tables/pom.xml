@@ -54,7 +54,7 @@
       <!-- Reads .xlsx files, and the container and the records of .xls files. -->
       <groupId>org.apache.poi</groupId>
       <artifactId>poi-ooxml</artifactId>
-      <version>6.0.0</version>
+      <version>6.0.1</version>
     </dependency>
     <dependency>
       <!-- Reads the HTML and XML that POS systems save as .xls, which is rarely well-formed. -->
@@ -71,7 +71,7 @@
       <!-- An independent writer of workbooks for the tests. -->
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel</artifactId>
-      <version>0.20.2</version>
+      <version>0.20.4</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -13,11 +13,6 @@
   <artifactId>sdk-generator</artifactId>
   <name>Yike SDK generator</name>
 
-  <properties>
-    <!-- The generator runs on Maven's JDK, which may be 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.yike</groupId>

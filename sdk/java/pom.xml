@@ -14,10 +14,6 @@
   <name>Yike SDK for Java</name>
   <description>A client of a Yike platform: tokens, idempotency keys, retries, webhooks</description>
 
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>

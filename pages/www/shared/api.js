@@ -31,7 +31,7 @@ function updateClockOffset(response) {
 export class ApiError extends Error {
   /**
    * @param {number} status
-   * @param {{code?: string, detail?: string, fields?: {field: string, code: string}[]}} problem
+   * @param {{code?: string, detail?: string, fields?: {field: string, code: string, message?: string}[]}} problem
    */
   constructor(status, problem) {
     super(problem.code ?? String(status));

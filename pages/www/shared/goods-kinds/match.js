@@ -62,9 +62,11 @@ function mostRepeated(found) {
 
 /**
  * How a language writes a name: what its units are, which part names the goods, and where the main noun is.
- * @satisfies {Record<string, {units: (text: string) => string[], space: string, parts: (name: string) => string[],
- *   counts: (word: Found) => boolean, main: (found: Found[], part: string) => Found | undefined}>}
+ * @typedef {{units: (text: string) => string[], space: string, parts: (name: string) => string[],
+ *   counts: (word: Found) => boolean, main: (found: Found[], part: string) => Found | undefined}} Grammar
  */
+
+/** @satisfies {Record<string, Grammar>} */
 const GRAMMARS = {
   chinese: {
     units: text => [...text.toLowerCase()],
@@ -102,6 +104,7 @@ const GRAMMARS = {
 
 /** @param {Vocabulary} vocabulary */
 function reader({ grammar, food, nonFood }) {
+  /** @type {Grammar} */
   const { units, space, parts, counts, main } = GRAMMARS[grammar];
   /** @type {Map<string, Word>} */
   const words = new Map();

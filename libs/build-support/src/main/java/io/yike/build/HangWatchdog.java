@@ -1,5 +1,7 @@
 package io.yike.build;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -12,8 +14,6 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
-import javax.management.JMException;
-import javax.management.ObjectName;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -88,7 +88,7 @@ public final class HangWatchdog implements TestExecutionListener {
         console.println("[ERROR] " + test + " hangs: no progress for " + seconds + " s");
         try {
             console.println("[ERROR] Thread dump: " + dumpThreads(test));
-        } catch (IOException | JMException e) {
+        } catch (IOException e) {
             console.println("[ERROR] The thread dump failed: " + e);
         }
         // Shutdown hooks could block on the same thing as the test, so its servers and browsers are killed instead.
@@ -96,18 +96,14 @@ public final class HangWatchdog implements TestExecutionListener {
         Runtime.getRuntime().halt(1);
     }
 
-    /** Includes virtual threads. The call goes through JMX because this module is compiled for Java 17. */
-    private static Path dumpThreads(String test) throws IOException, JMException {
+    /** Includes virtual threads. */
+    private static Path dumpThreads(String test) throws IOException {
         Path file = Files.createDirectories(Path.of("target", "thread-dumps"))
                 .resolve(test.replaceAll("[^\\w.]+", "_") + ".txt")
                 .toAbsolutePath();
         Files.deleteIfExists(file);
-        ManagementFactory.getPlatformMBeanServer()
-                .invoke(
-                        new ObjectName("com.sun.management:type=HotSpotDiagnostic"),
-                        "dumpThreads",
-                        new Object[] {file.toString(), "TEXT_PLAIN"},
-                        new String[] {String.class.getName(), String.class.getName()});
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .dumpThreads(file.toString(), ThreadDumpFormat.TEXT_PLAIN);
         return file;
     }
 

@@ -19,7 +19,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Prints the totals of the test reports that this build wrote. It runs on the JDK of Maven, which may be 17. */
+/** Prints the totals of the test reports that this build wrote. */
 public final class TestSummary {
 
     private static final int SLOWEST = 5;

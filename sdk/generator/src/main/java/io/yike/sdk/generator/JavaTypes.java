@@ -174,7 +174,7 @@ final class JavaTypes {
         return text.isBlank() ? "" : indent + "/** " + escaped(text) + " */";
     }
 
-    /// Converts the contracts' Markdown to HTML, which Java 17's Javadoc requires.
+    /// Converts the contracts' Markdown to the HTML of a Javadoc comment.
     static String escaped(String text) {
         return Identifiers.comment(text)
                 .replace("&", "&amp;")
