@@ -243,6 +243,38 @@ class ChainCatalogueIT {
         assertThat(shelf(stores.getLast())).containsExactly("own-59 Goods 59 500 59");
     }
 
+    @Test
+    void anEmptyCellOverridesNothingAndAnIgnoredStockIsNotUnlimited() {
+        UUID store = branch("002");
+
+        importFile("uncounted=missing", """
+                branch,sku,name,price,onHand
+                ,milk,Milk,12.50,
+                ,crab,Crab,88.00,0
+                002,milk,,15.00,
+                002,milk,,,8
+                """);
+
+        assertThat(shelf(store)).containsExactly("crab Crab 8800 0", "milk Milk 1500 8");
+        assertThat(city.item(store, "crab").path("uncounted").asBoolean(false)).isFalse();
+    }
+
+    @Test
+    void rowsWithoutABranchLeaveAVendingMachineAlone() {
+        branch("001");
+        UUID machine = city.store(
+                "Machine",
+                50,
+                profile -> profile.putAll(Map.of("chainId", chainId, "reference", "M1", "unattended", true)));
+        String file = "branch,sku,name,price,onHand\n,cola,Cola,3.00,\n,rice,Rice,60.00,\n";
+
+        importFile("", file);
+        assertThat(shelf(machine)).isEmpty();
+
+        importFile("", file + "M1,cola,,4.50,6\n");
+        assertThat(shelf(machine)).containsExactly("cola Cola 450 6");
+    }
+
     private JsonNode importFile(String query, String csv) {
         ApiResponse response = chain.post(path + "/imports?" + query, csv, "text/csv");
         assertThat(response.status()).as(response.body()).isEqualTo(200);

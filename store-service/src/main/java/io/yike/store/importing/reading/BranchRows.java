@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A catalogue whose rows name their branch. A row without one applies to every store, and a branch's row for the same
-/// item overrides its fields.
+/// A catalogue whose rows name their branch. A row without one applies to every staffed store, and a branch's row for
+/// the same item overrides its fields.
 ///
 /// The first pass keeps the rows for all stores and counts the others. Each further pass keeps the rows of as many
 /// stores as fit a third of the memory budget, so the memory does not grow with the number of stores.
@@ -83,7 +83,7 @@ final class BranchRows implements Catalogue {
         // An unreadable row may belong to any store, but is no reason to touch one.
         boolean coversAll = common.stream().anyMatch(row -> row.flaw() == null);
         this.covered = stores.stream()
-                .filter(store -> coversAll || counts.containsKey(store.id()))
+                .filter(store -> (coversAll && !store.profile().unattended()) || counts.containsKey(store.id()))
                 .toList();
     }
 
@@ -112,7 +112,10 @@ final class BranchRows implements Catalogue {
             return;
         }
         Map<String, String> fields = new HashMap<>(row.fields());
-        ignoredStockRows += isFilled(fields.remove("onHand")) ? 1 : 0;
+        if (isFilled(fields.remove("onHand"))) {
+            ignoredStockRows++;
+            fields.put(LineFields.DISCARDED_STOCK, "true");
+        }
         keys(row).forEach(key -> commonByKey.put(key, common.size()));
         common.add(new TableRow(row.line(), row.cells(), fields, row.flaw(), row.exact()).held());
     }
@@ -164,7 +167,7 @@ final class BranchRows implements Catalogue {
             holdFrom(store);
         }
         Iterator<TableRow> rows =
-                merge(Objects.requireNonNull(held.remove(store.id()))).iterator();
+                merge(Objects.requireNonNull(held.remove(store.id())), store).iterator();
         Function<TableRow, Line> parser =
                 source.parser(store.id().equals(covered.getFirst().id()));
         return new StoreLines(source.lines(), () -> rows.hasNext() ? parser.apply(rows.next()) : null, () -> {});
@@ -194,8 +197,9 @@ final class BranchRows implements Catalogue {
         }
     }
 
-    /// Puts each of a store's rows in the place of the common row that it overrides, and the others at the end.
-    private List<TableRow> merge(List<TableRow> own) {
+    /// Puts each of a store's rows in the place of the common row that it overrides, and the others at the end. A
+    /// vending machine has only the items that its own rows name.
+    private List<TableRow> merge(List<TableRow> own, Store store) {
         Map<Integer, List<TableRow>> overrides = new HashMap<>();
         List<TableRow> others = new ArrayList<>();
         for (TableRow row : own) {
@@ -203,12 +207,13 @@ final class BranchRows implements Catalogue {
             if (place == null) {
                 others.add(row);
             } else {
-                overrides.computeIfAbsent(place, _ -> new ArrayList<>()).add(override(common.get(place), row));
+                List<TableRow> earlier = overrides.computeIfAbsent(place, _ -> new ArrayList<>());
+                earlier.add(override(earlier.isEmpty() ? common.get(place) : earlier.getLast(), row));
             }
         }
         List<TableRow> merged = new ArrayList<>();
         for (int i = 0; i < common.size(); i++) {
-            merged.addAll(overrides.getOrDefault(i, List.of(common.get(i))));
+            merged.addAll(overrides.getOrDefault(i, store.profile().unattended() ? List.of() : List.of(common.get(i))));
         }
         merged.addAll(others);
         return merged;

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /// Parses the fields of one import line, with the limits that the contract sets for a single item.
 final class LineFields {
 
+    /// Marks a row whose stock figure does not apply. Its item is not one without a count.
+    static final String DISCARDED_STOCK = "discardedStock";
+
     private static final Pattern SKU = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,63}");
     private static final Pattern PICTURE = Pattern.compile("https://\\S+|[A-Za-z0-9._/-]*");
     private static final Pattern BARCODE = Pattern.compile("[0-9]{4,14}");
@@ -172,7 +175,9 @@ final class LineFields {
         if (isUncounted != null) {
             return Counting.COUNTED;
         }
-        return importOptions.allowsUncounted() && !hasFigure ? Counting.UNCOUNTED_IF_NEW : Counting.UNSTATED;
+        return importOptions.allowsUncounted() && !hasFigure && !fields.containsKey(DISCARDED_STOCK)
+                ? Counting.UNCOUNTED_IF_NEW
+                : Counting.UNSTATED;
     }
 
     private boolean isUntracked() {
