@@ -502,6 +502,7 @@ paths:
         - {name: pricePer, in: query, description: 'What the price column is: a fee per `booking`, `hour` or `day`, a `deposit`, or `none` of these, such as a replacement cost. Required if the file has prices.', schema: {type: string, pattern: '^(none|booking|hour|day|deposit)$'}}
         - {name: descriptions, in: query, description: 'Whether to `publish` the descriptions to residents, without their HTML, or to `skip` them. Default: `skip`, because they can hold staff notes.', schema: {type: string, pattern: '^(publish|skip)$'}}
         - {name: dateOrder, in: query, description: 'Whether a date such as `01/02/2027` begins with the `day` or the `month`. Required if both fit all dates of the file.', schema: {type: string, pattern: '^(day|month)$'}}
+        - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
       requestBody:
         required: true
         content:

@@ -4705,6 +4705,9 @@ components:
             - `datum`: `wgs84`, `gcj02` or `bd09`.
             - `materials`: the bins of a row that names none, as material codes separated by colons.
             - `samePlace`: whether such rows at one place count `once`, or `each`.
+            - `knownNumber`: whether a known number at another place is an `other` point, or the same one that has `moved`.
+            - `existing`: whether to `keep` records that differ from the file and that no import has set, or to `replace` their values.
+            - `partial`: `import` accepts a list that its server has cut short.
             - `material.KEY`: the material that an unknown word means, `new:FAMILY` to create one of that name, or `skip`.
             - `litres.CODE`: the volume of a material's bins that have none. Any number up to 50,000 is accepted.
             - `schedule.CODE`: a material's schedule: `times-N` a week, `every-N` weeks, or `none`.

@@ -376,6 +376,7 @@ paths:
         - {name: hours, in: query, description: 'The opening hours of new stores whose row in a table has none. Default: such rows are rejected.', schema: {type: string, minLength: 1, maxLength: 255}, example: '07:00-23:00'}
         - {name: radiusMetres, in: query, description: 'The delivery radius of new stores whose row in a table has none, in metres. Default: 3000.', schema: {type: integer, format: int32, minimum: 50, maximum: 20000, default: 3000}}
         - {name: chainOnly, in: query, description: 'The value of `chainOnly` for new stores whose row in a table has none. Default: false.', schema: {type: boolean, default: false}}
+        - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
       requestBody:
         required: true
         content:
@@ -454,7 +455,7 @@ paths:
         Takes the formats and options of `importItems`, and runs one such import for each store that the file covers. Retired stores are left out.
 
         - The column or field `branch` has a store's `reference`, or its name. A row with an unknown branch is rejected.
-        - A row without a branch applies to every store. Its stock is ignored, and counted in `ignoredStockRows`.
+        - A row without a branch applies to every store except vending machines. Its stock is ignored, and counted in `ignoredStockRows`. Such a figure keeps a new item from being sold without a count.
         - A branch's row overrides the fields of the row without a branch that has the same item number, barcode or name, in any row order.
         - Instead of the column `branch`, a table may have stock and price columns for each branch, such as `Stock 001` and `Stock 002`.
         - `dropAbsent` affects only the stores that the file covers.

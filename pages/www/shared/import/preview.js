@@ -16,6 +16,7 @@ const SHOWN_FIELDS = [
   'fee',
   'kilograms',
   'litres',
+  'schedule',
   'sensor',
   'storeNumber',
   'label',
@@ -60,6 +61,7 @@ const SHOWN_FIELDS = [
   'hours',
   'phone',
   'vehicle',
+  'coolBox',
 ];
 
 /**
@@ -111,7 +113,11 @@ const samples = ({ sampleRows }, formats) =>
                 ><small
                   >${SHOWN_FIELDS.flatMap(field => {
                     const value = values[field];
-                    return value ? [`${textOf(texts.fields, field)} ${formats[field]?.(value) ?? value}`] : [];
+                    return value
+                      ? [
+                          `${textOf(texts.fields, field)} ${formats[field]?.(value) ?? (field === 'coolBox' ? textOf(texts.flags, value) : value)}`,
+                        ]
+                      : [];
                   }).join(' · ')}</small
                 >
               </div>

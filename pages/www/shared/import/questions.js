@@ -1,6 +1,7 @@
 /// Asks what a file leaves open, one question at a time and with real rows. The next such file gets the same answers.
 import { html, nothing, redraw } from '../render.js';
 import { loadStyles } from '../styles.js';
+import { texts as common } from './texts.js';
 
 await loadStyles(new URL('questions.css', import.meta.url));
 
@@ -49,7 +50,20 @@ export class Questions {
 
   /** @param {Question} question */
   titleOf({ parameter }) {
-    return this.kind.texts.questions[parameter] ?? parameter;
+    return (
+      this.kind.texts.questions[parameter] ??
+      /** @type {Record<string, string>} */ (common.questions)[parameter] ??
+      parameter
+    );
+  }
+
+  /**
+   * @param {Question} question
+   * @param {string} value
+   */
+  answerText(question, value) {
+    const shared = /** @type {Record<string, string>} */ (common.answers)[`${question.parameter} ${value}`];
+    return shared ?? this.kind.answerText(question, value);
   }
 
   /**
@@ -81,7 +95,7 @@ export class Questions {
    * @param {Draft} draft
    */
   questionPart(question, draft) {
-    const { answerText, exampleText, otherAnswer } = this.kind;
+    const { exampleText, otherAnswer } = this.kind;
     return html`<h3>${this.titleOf(question)}</h3>
       ${question.options.map(
         option =>
@@ -90,7 +104,7 @@ export class Questions {
             ?disabled=${draft.isReading}
             @click=${() => draft.choose({ [question.parameter]: option.value })}
           >
-            <b>${answerText(question, option.value)}</b>
+            <b>${this.answerText(question, option.value)}</b>
             ${option.examples.map(({ name, value }) => html`<small><span>${name}</span> <b>${(exampleText?.(question, option, value) ?? value) || '–'}</b></small>`)}
           </button>`,
       )}
@@ -103,7 +117,7 @@ export class Questions {
    * @param {Draft} draft
    */
   answerList({ questions = [] }, draft) {
-    const { texts, answerText } = this.kind;
+    const { texts } = this.kind;
     const answered = questions.filter(({ parameter, answer }) => answer !== undefined && parameter in draft.choices);
     /** @param {Question} question */
     const askAgain = question => {
@@ -118,7 +132,7 @@ export class Questions {
             question =>
               html`<li>
                 <div class="grow">
-                  <small>${this.titleOf(question)}</small>${answerText(question, question.answer ?? '')}
+                  <small>${this.titleOf(question)}</small>${this.answerText(question, question.answer ?? '')}
                 </div>
                 <button
                   class="plain"

@@ -19,11 +19,6 @@ import { texts } from './texts.js';
  * @property {import('../import/preview.js').Formats} [formats]
  */
 
-const questions = new Questions({
-  texts,
-  answerText: (_, value) => /** @type {Record<string, string>} */ (texts.answers)[value] ?? value,
-});
-
 /** @param {Counts} counts */
 const changes = ({ added, changed, unchanged }) => html`<p><b>${texts.changes(added, changed, unchanged)}</b></p>`;
 
@@ -50,6 +45,13 @@ export class PartyImport {
   /** @param {PartyList<Result>} list */
   constructor(list) {
     this.list = list;
+    this.questions = new Questions({
+      texts,
+      answerText: ({ parameter }, value) =>
+        (parameter === 'otherVehicle'
+          ? list.formats?.vehicle?.(value)
+          : /** @type {Record<string, string>} */ (texts.answers)[value]) ?? value,
+    });
     /** @type {Draft<Result>} */
     this.draft = new Draft((isDryRun, choices, upload) => {
       const given = [...new URLSearchParams(choices)].filter(([, value]) => value);
@@ -72,7 +74,7 @@ export class PartyImport {
     const { dryRun } = draft;
     const listed = dryRun ? dryRun.added + dryRun.changed + dryRun.unchanged : 0;
     return html`${dryRun && listed ? changes(dryRun) : draft.isReading ? nothing : html`<p class="soft">${list.columns}</p>`}
-    ${dryRun ? questions.answerList(dryRun, draft) : nothing} ${draft.reading ? list.settings(draft) : nothing}
+    ${dryRun ? this.questions.answerList(dryRun, draft) : nothing} ${draft.reading ? list.settings(draft) : nothing}
     ${preview(draft, list.formats)} ${progress(draft)}
     ${listed ? html`<button class="go big end" ?disabled=${draft.isImporting} @click=${() => this.commit()}>${list.importText(listed)}</button>` : nothing}`;
   }
@@ -87,7 +89,7 @@ export class PartyImport {
       });
     if (!draft.file) return nothing;
     const question = draft.dryRun && openQuestion(draft.dryRun, draft);
-    return modal(draft.file.name, question ? questions.questionPart(question, draft) : this.review(), () =>
+    return modal(draft.file.name, question ? this.questions.questionPart(question, draft) : this.review(), () =>
       draft.open(null),
     );
   }

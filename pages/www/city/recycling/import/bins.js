@@ -2,7 +2,7 @@
 import { commonTexts } from '../../../shared/i18n.js';
 import { select } from '../../../shared/import/preview.js';
 import { lazyView } from '../../../shared/lazy.js';
-import { materialName, scheduleText } from '../../../shared/materials.js';
+import { materialName, scheduleText, weekdaysText } from '../../../shared/materials.js';
 import { html, live, nothing } from '../../../shared/render.js';
 import { loadStyles } from '../../../shared/styles.js';
 import { formatCount } from '../../../shared/table/table.js';
@@ -58,8 +58,10 @@ export const binsText = (counts, result) =>
 const answerOf = ({ parameter, options }, draft) => draft.choices[parameter] ?? options[0]?.value ?? '';
 
 /** @param {string} value such as `times-2` */
-function scheduleOf(value) {
-  const [kind, number] = value.split('-');
+export function scheduleOf(value) {
+  const [kind, ...parts] = value.split('-');
+  const [number] = parts;
+  if (kind === 'on') return weekdaysText(parts);
   if (!number) return texts.noSchedule;
   return scheduleText(kind === 'times' ? { timesAWeek: Number(number) } : { everyWeeks: Number(number) });
 }

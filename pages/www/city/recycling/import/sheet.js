@@ -9,7 +9,7 @@ import { html, icon, modal, nothing, showToast } from '../../../shared/render.js
 import { urlState } from '../../../shared/url-state.js';
 import { helpLink } from '../../../shared/help.js';
 import { formatCount } from '../../../shared/table/table.js';
-import { binsPart, binsText } from './bins.js';
+import { binsPart, binsText, scheduleOf } from './bins.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../../types.js').RecyclingImport} Result */
@@ -18,7 +18,7 @@ import { texts } from './texts.js';
 /** The choices that are query parameters of their own. The others travel in `answers`. */
 const PARAMETERS = ['columns', 'decimalMark', 'encoding', 'sheet'];
 /** These questions come first and one by one, because the rest depends on them. */
-const ASKED_FIRST = ['sheet', 'coordinates', 'datum'];
+const ASKED_FIRST = ['sheet', 'partial', 'coordinates', 'datum', 'knownNumber', 'existing'];
 
 /** @type {List} */
 let list = 'points';
@@ -82,6 +82,7 @@ function review(result) {
     fee: amount => formatMoney({ amount: Number(amount), currency: city.currency }),
     kilograms: texts.kilograms,
     litres: texts.litres,
+    schedule: scheduleOf,
     material: counts => binsText(counts, result),
   };
   return html`${

@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ListImportRules;
 import io.yike.kit.testing.ServiceTest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
 /// Tests the import of tool lists and room lists.
@@ -252,5 +255,89 @@ class InventoryImportIT {
                 .isEqualTo("too_large");
         assertThat(upload("boats", "name\nSaw\n").status()).isEqualTo(400);
         assertThat(inventory()).isEmpty();
+    }
+
+    @Test
+    void countsTheTotalCopiesOfATool() {
+        assertThat(upload("tools", "name,total_copies\nDrill,6\nSaw,2\n").text("/unitsAdded"))
+                .isEqualTo("8");
+    }
+
+    @Test
+    void skipsARoomWhoseWeekendPriceCannotBeCharged() {
+        ApiResponse tried =
+                upload("rooms?trial=true&pricePer=booking", "name,price,weekend price\nHall,0,80\nStudio,20,20\n");
+
+        assertThat(reasons(tried)).containsExactly("weekend_price_unusable");
+    }
+
+    @Nested
+    class RulesForTools implements ListImportRules {
+
+        @Autowired
+        private JdbcClient database;
+
+        @Override
+        public List<String> lines() {
+            return List.of("name,quantity,loan days", "Drill,2,14", "Saw,1,3");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of("14", "21");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return InventoryImportIT.this.upload("tools?trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return resources();
+        }
+
+        @Override
+        public void decideByHand() {
+            database.sql(
+                            "update resource set loan_days = 5, name = 'Power drill' where facility_id = ? and name = 'Drill'")
+                    .param(facility.id)
+                    .update();
+        }
+    }
+
+    @Nested
+    class RulesForRooms implements ListImportRules {
+
+        @Autowired
+        private JdbcClient database;
+
+        @Override
+        public List<String> lines() {
+            return List.of("name,capacity", "Hall,120", "Studio,8");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of("120", "90");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return InventoryImportIT.this.upload("rooms?trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return resources();
+        }
+
+        @Override
+        public void decideByHand() {
+            database.sql(
+                            "update resource set capacity = 60, name = 'Great hall' where facility_id = ? and name = 'Hall'")
+                    .param(facility.id)
+                    .update();
+        }
     }
 }

@@ -3,14 +3,17 @@ package io.yike.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ListImportRules;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Tests the imports of borrowers and of running loans.
@@ -215,5 +218,57 @@ class LendingImportsIT extends AtTheToolShed {
         jdbc.sql("delete from deadline where id in (select id::text from booking where facility_id = :id)")
                 .param("id", facility.id)
                 .update();
+    }
+
+    @Test
+    void takesTheFirstOfTwoPhoneNumbers() {
+        ok(upload("borrowers", "name,phone\nAna Silva,13800007001 / 13800007002\n"));
+
+        assertThat(borrowers()).contains("Ana Silva - +8613800007001 -");
+    }
+
+    @Nested
+    class RulesForBorrowers implements ListImportRules {
+
+        @Autowired
+        private JdbcClient database;
+
+        @Override
+        public List<String> lines() {
+            return List.of("name,phone,groups", "Ana Silva,13800008001,inducted", "Rui Costa,13800008002,");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of("inducted", "welders");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return LendingImportsIT.this.upload("borrowers?trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return borrowers();
+        }
+
+        @Override
+        public void decideByHand() {
+            database.sql(
+                            "update member set groups = '{}', phone = '+8613800008009' where name = 'Ana Silva' and phone = '+8613800008001'")
+                    .update();
+            String rui = list(shed.path + "/borrowers", "/name", "/residentId").stream()
+                    .filter(borrower -> borrower.startsWith("Rui Costa "))
+                    .findFirst()
+                    .orElseThrow()
+                    .substring("Rui Costa ".length());
+            assertThat(keeper.delete(shed.path + "/borrowers/" + rui).status()).isEqualTo(204);
+            assertThat(database.sql("select from imported_record where record_id = ?")
+                            .param(rui)
+                            .query()
+                            .listOfRows())
+                    .isEmpty();
+        }
     }
 }

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ListImportRules;
 import io.yike.kit.testing.Tokens;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
 /// Couriers from a list.
@@ -37,7 +41,7 @@ class CourierImportsIT extends Journey {
     void updatesKnownCouriersAndNamesEachRowThatItSkips() {
         importList("", "Name,Mobile\nAna Silva,138 0000 2001\nRui Costa,\nLi Na,13800002003\n");
 
-        ApiResponse second = importList("", """
+        ApiResponse second = importList("otherVehicle=none", """
                 First name;Surname;Phone;Vehicle;Max orders
                 Ana;Silva;+86 138-0000-2001;Cargo bike;５
                 Rui;Costa;13800002002;;
@@ -49,15 +53,10 @@ class CourierImportsIT extends Journey {
                 ***;;;;
                 """);
 
-        assertThat(counts(second)).isEqualTo("0/2/0");
+        assertThat(counts(second)).isEqualTo("1/2/0");
         assertThat(second.json().at("/reading/skippedRows").findValuesAsString("reason"))
                 .containsExactly(
-                        "phone_of_another",
-                        "listed_twice",
-                        "phone_invalid",
-                        "vehicle_unknown",
-                        "deliveries_invalid",
-                        "name_missing");
+                        "phone_of_another", "listed_twice", "phone_invalid", "deliveries_invalid", "name_missing");
         assertThat(town.fleet()
                         .get("/v1/couriers/" + second.text("/couriers/0/courierId"))
                         .text("/vehicle"))
@@ -95,5 +94,69 @@ class CourierImportsIT extends Journey {
         assertThat(response.status()).as(response.body()).isEqualTo(200);
         JsonNode json = response.json();
         return json.path("added") + "/" + json.path("changed") + "/" + json.path("unchanged");
+    }
+
+    @Test
+    void asksAboutANewPhoneNumberAndAMotorcycle() {
+        String id = importList("", "姓名,手机号\n张伟,13800004001\n").text("/couriers/0/courierId");
+        String list = "姓名,手机号,交通工具\n张伟,13800004002,摩托车\n";
+
+        assertThat(importList("", list).text("/fields/0/field")).isEqualTo("otherVehicle");
+        assertThat(importList("otherVehicle=car", list).text("/fields/0/field")).isEqualTo("newPhone");
+        assertThat(counts(importList("trial=true&newPhone=other", list))).isEqualTo("1/0/0");
+        assertThat(counts(importList("otherVehicle=car&newPhone=same", list))).isEqualTo("0/1/0");
+        assertThat(town.fleet().get("/v1/couriers/" + id).text("/phone")).isEqualTo("+8613800004002");
+    }
+
+    @Test
+    void anOperatorsListDoesNotRegisterAFleetsCourierAgain() {
+        String list = "name,phone\nLi Na,13800005001\n";
+        importList("", list);
+
+        ApiResponse tried =
+                api.as(Tokens.caller(Role.OPERATOR)).post("/v1/courier-imports?trial=true", list, "text/csv");
+
+        assertThat(tried.text("/reading/skippedRows/0/reason")).isEqualTo("courier_in_fleet");
+    }
+
+    @Nested
+    class Rules implements ListImportRules {
+
+        @Autowired
+        private JdbcClient database;
+
+        @Override
+        public List<String> lines() {
+            return List.of("name,phone,vehicle", "Ana Silva,13800006001,bicycle", "Rui Costa,13800006002,car");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of("bicycle", "cargo bike");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return importList("trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return database.sql("SELECT name, phone, vehicle FROM courier WHERE fleet_id = ? ORDER BY courier_id")
+                    .param(town.fleetId)
+                    .query()
+                    .listOfRows();
+        }
+
+        @Override
+        public void decideByHand() {
+            database.sql(
+                            "UPDATE courier SET vehicle = NULL, phone = '+8613800006009' WHERE fleet_id = ? AND name = 'Ana Silva'")
+                    .param(town.fleetId)
+                    .update();
+            database.sql("UPDATE courier SET retired = true WHERE fleet_id = ? AND name = 'Rui Costa'")
+                    .param(town.fleetId)
+                    .update();
+        }
     }
 }

@@ -51,6 +51,28 @@ class RecyclingImportPageTest extends PageTest {
                 .collect(Collectors.joining(",", "{'parameter': '" + parameter + "', 'options': [", "]}"));
     }
 
+    @Test
+    void asksBeforeAFileReplacesWhatWasEnteredAndShowsTheSchedules() {
+        platform.handlers.put("POST /v1/recycling-imports/points", request -> {
+            uploads.add(request.uri().getQuery());
+            return json("""
+                    {'added': 0, 'changed': 1, 'unchanged': 0, 'questions': [{'parameter': 'existing', %s 'options': [
+                      {'value': 'keep', 'label': '', 'examples': []},
+                      {'value': 'replace', 'label': '', 'examples': [{'name': 'Ribeira', 'value': 'Cais da Ribeira'}]}]}],
+                     'reading': {'fields': ['name'], 'decimalMark': 'point', 'encodings': [], 'skippedCount': 0, 'columns': [],
+                      'sampleRows': [{'line': 2, 'values': {'name': 'Cais da Ribeira', 'schedule': 'on-mon-thu'}}], 'skippedRows': []}}""".formatted(uploads.getLast().contains("existing=replace") ? "'answer': 'replace'," : ""));
+        });
+        Page page = browsers.open(platform.uri() + "/city/?view=points", 1280, "en-GB");
+
+        chooseFile(page);
+        assertThat(page.locator("dialog h3")).containsText("differs from what was entered here");
+        screenshot(page, "import-existing");
+        page.getByText("Use the file").click();
+
+        assertThat(page.locator("dialog")).containsText("Schedule Mon, Thu");
+        screenshot(page, "import-existing-answered");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"en-GB", "zh-CN"})
     void thePreviewShowsTheMapAndTheLoadAndTheImportConfirmsItsSuggestions(String language) {

@@ -6,6 +6,7 @@ import static io.yike.recycling.RecyclingFixture.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ListImportRules;
 import io.yike.recycling.pickups.EraseOldAddresses;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
@@ -130,5 +132,50 @@ class BulkyListIT extends WithBookedPickups {
         city.pass(Duration.ofDays(31));
         eraseOldAddresses.erase();
         assertThat(read(pickup).body()).doesNotContain("Mimi");
+    }
+
+    @Test
+    void aMergedNameAppliesToEachOfItsSizes() {
+        String table =
+                "<table><tr><td>name<td>size<td>fee<tr><td rowspan=2>Harp<td>small<td>10<tr><td>large<td>20</table>";
+
+        assertThat(upload("?trial=true", table).json().at("/reading/sampleRows").findValuesAsString("name"))
+                .containsExactly("Harp (small)", "Harp (large)");
+    }
+
+    @Nested
+    class Rules implements ListImportRules {
+
+        private final String name = "Organ " + UUID.randomUUID();
+
+        @Override
+        public List<String> lines() {
+            return List.of("name,fee,kilograms", name + " A,10,35", name + " B,20,5");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(",35", ",45");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return BulkyListIT.this.upload("?trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return jdbc.sql("SELECT * FROM pickup_item WHERE strpos(name, ?) > 0 ORDER BY code")
+                    .param(name)
+                    .query()
+                    .listOfRows();
+        }
+
+        @Override
+        public void decideByHand() {
+            jdbc.sql("UPDATE pickup_item SET weight_grams = 9000, name = name || 'x' WHERE name = ?")
+                    .param(name + " A")
+                    .update();
+        }
     }
 }

@@ -4,15 +4,20 @@ import static io.yike.recycling.CrewVisits.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ListImportRules;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /// Lists of points in the layouts that cities publish. All rows are invented.
 class PointListsIT extends RecyclingTestBase {
+
+    private static final AtomicInteger STREETS = new AtomicInteger();
 
     private final String street = "Rua " + UUID.randomUUID().toString().replaceAll("[^a-f]", "");
 
@@ -167,9 +172,81 @@ class PointListsIT extends RecyclingTestBase {
                         .single())
                 .isEqualTo(1800);
         assertThat(confirm(file).text("/unchanged")).isEqualTo("2");
-        ApiResponse moved = confirm(file.replace("31,13202", "31,13909"));
+        String elsewhere = file.replace("31,13202", "31,13909");
+        assertThat(upload("trial=true&answers=datum=wgs84,knownNumber=other", elsewhere)
+                        .text("/added"))
+                .isEqualTo("1");
+        ApiResponse moved = confirm(elsewhere, "knownNumber=moved");
         assertThat(List.of(moved.text("/added"), moved.text("/changed"))).containsExactly("0", "1");
         assertThat(reasons(confirm(file.replace("LIST02", "").replace("Woche;;", "Woche;LIST02;"))))
                 .contains("sensor_elsewhere");
+    }
+
+    @Test
+    void twoDistrictsKeepTheirOwnSiteOne() {
+        String first = "site number,name,lat,lng,material,litres\nD-1,STREET A,31.15101,121.45101,glass,1100\n";
+        String second = first.replace("STREET A,31.15101", "STREET B,31.25101");
+        confirm(first);
+
+        assertThat(upload("answers=datum=wgs84", second).text("/fields/0/field"))
+                .isEqualTo("knownNumber");
+        assertThat(confirm(second, "knownNumber=other").text("/added")).isEqualTo("1");
+
+        assertThat(List.of(confirm(first).text("/unchanged"), confirm(second).text("/unchanged")))
+                .containsOnly("1");
+        assertThat(bins()).containsExactlyInAnyOrder("A glass 1100", "B glass 1100");
+    }
+
+    @Test
+    void doesNotNamePointsAfterAMapProgramsIds() {
+        String file =
+                "Name,address,lat,lng,material,litres\nkml_1,STREET A,31.161,121.461,glass,240\nkml_2,STREET B,31.162,121.462,glass,240\n";
+
+        confirm(file);
+
+        assertThat(bins()).containsExactlyInAnyOrder("A glass 240", "B glass 240");
+    }
+
+    @Nested
+    class Rules implements ListImportRules {
+
+        private final String north = "31.17" + STREETS.incrementAndGet() + "01";
+
+        @Override
+        public List<String> lines() {
+            return List.of(
+                    "name,lat,lng,material,count,litres,schedule",
+                    "STREET A," + north + ",121.47101,glass,1,660,weekly",
+                    "STREET B," + north + ",121.47202,glass,2,240,weekly");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(",660,", ",1500,");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return PointListsIT.this.upload("answers=datum=wgs84&trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return jdbc.sql("""
+                    SELECT name, volume_litres, removed_at FROM recycling_bin JOIN recycling_point USING (point_id)
+                    WHERE strpos(name, ?) > 0 ORDER BY bin_id""").param(street).query().listOfRows();
+        }
+
+        @Override
+        public void decideByHand() {
+            String ofPoint =
+                    "(SELECT bin_id FROM recycling_bin JOIN recycling_point USING (point_id) WHERE name = ? LIMIT 1)";
+            jdbc.sql("UPDATE recycling_bin SET volume_litres = 1100 WHERE bin_id = " + ofPoint)
+                    .param(street + " A")
+                    .update();
+            jdbc.sql("UPDATE recycling_bin SET removed_at = now() WHERE bin_id = " + ofPoint)
+                    .param(street + " B")
+                    .update();
+        }
     }
 }

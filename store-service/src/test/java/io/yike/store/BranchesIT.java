@@ -6,6 +6,7 @@ import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
+import io.yike.kit.testing.ListImportRules;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
@@ -22,11 +23,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A chain's stores: their references, their list and their hours.
 @ServiceTest
@@ -303,5 +306,70 @@ class BranchesIT {
         profile.putAll(fields);
         String own = "/v1/stores/" + store;
         return editor.withHeader("If-Match", editor.get(own).header("ETag")).put(own, profile);
+    }
+
+    @Test
+    void asksBeforeItChangesAStoreThatNoImportHasSet() {
+        UUID store = branch("5");
+        String list = "reference,name,address,lat,lng,hours\n6,New,Quay 6,31.23,121.47,24h\n5,Branch 5,Quay 5,,,\n";
+
+        assertThat(importList("datum=wgs84", list).text("/fields/0/field")).isEqualTo("existing");
+        assertThat(chain.get("/v1/stores").json().path("items")).hasSize(1);
+        assertThat(counts(importList("datum=wgs84&existing=keep", list))).isEqualTo("1/0/1");
+        assertThat(counts(importList("datum=wgs84", list))).isEqualTo("0/0/2");
+        assertThat(chain.get("/v1/stores/" + store).text("/address")).isEqualTo("Street 1");
+    }
+
+    @Nested
+    class Rules implements ListImportRules {
+
+        @Override
+        public List<String> lines() {
+            return List.of(
+                    "reference,name,address,lat,lng,hours,radiusMetres",
+                    "1,Harbour,Quay 1,31.23,121.47,24h,2500",
+                    "2,Market,Quay 2,31.24,121.47,24h,3000");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of("2500", "1800");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return importList("datum=wgs84&trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return chain.get("/v1/stores")
+                    .json()
+                    .path("items")
+                    .valueStream()
+                    .map(store -> store.path("name") + " "
+                            + chain.get("/v1/stores/" + store.path("id").asString())
+                                    .json()
+                                    .path("reach"))
+                    .toList();
+        }
+
+        @Override
+        public void decideByHand() {
+            for (JsonNode store : chain.get("/v1/stores").json().path("items")) {
+                String url = "/v1/stores/" + store.path("id").asString();
+                ApiResponse read = city.operator().get(url);
+                var edited = (ObjectNode) read.json();
+                if (store.path("name").asString().equals("Harbour")) {
+                    edited.putObject("reach").put("radiusMetres", 900);
+                } else {
+                    edited.putNull("chainId").putNull("reference");
+                }
+                ApiResponse saved = city.operator()
+                        .withHeader("If-Match", read.header("ETag"))
+                        .put(url, edited);
+                assertThat(saved.status()).as(saved.body()).isEqualTo(200);
+            }
+        }
     }
 }

@@ -486,7 +486,7 @@ class OrdersAheadIT {
                 .contains("cancelsAtMost to 1");
         assertThat(city.operator()
                         .post(
-                                "/v1/chains/" + chainId + "/store-imports?datum=wgs84",
+                                "/v1/chains/" + chainId + "/store-imports?datum=wgs84&existing=replace",
                                 "reference,name,hours\nB1,Branch,07:00-08:00\n",
                                 "text/csv")
                         .body())

@@ -4,6 +4,7 @@ import io.yike.booking.facilities.Ranges;
 import io.yike.booking.facilities.domain.Borrower;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Span;
+import io.yike.tables.lists.EarlierImports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -60,6 +61,7 @@ public class BorrowerLinks {
     /// keeps
     /// its groups too.
     void move(Borrower borrower, UUID residentId) {
+        EarlierImports.move(jdbc, borrower.residentId(), residentId);
         for (String statement : List.of(
                 """
                 update booking set resident_id = :residentId, changed_at = now()

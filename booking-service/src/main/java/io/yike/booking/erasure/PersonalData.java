@@ -4,6 +4,7 @@ import io.yike.contracts.event.ResidentForgottenByBooking;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
+import io.yike.tables.lists.EarlierImports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +93,7 @@ public class PersonalData {
     /// Moves the resident's history to an anonymous id, and deletes notes, photos, the addresses of visits,
     /// memberships, mandates and calendar links.
     void erase(UUID residentId, UUID anonymousId) {
+        EarlierImports.erase(jdbc, List.of(residentId));
         for (String statement : List.of(
                 "delete from member where resident_id = :id",
                 "delete from wrong_borrower_name where resident_id = :id",

@@ -1,6 +1,7 @@
 package io.yike.booking.imports;
 
 import io.yike.booking.facilities.domain.Facility;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListLayout;
 import java.io.IOException;
@@ -14,5 +15,5 @@ public interface ListKind extends ListLayout {
     /// Asks this kind's questions, and saves the rows. It must report each row with [ListFile#used] or
     /// [ListFile#skip]. It runs in a transaction that holds the facility's inventory lock, and that a dry run rolls
     /// back.
-    ImportCounts save(Facility facility, ListFile file) throws IOException;
+    ImportCounts save(Facility facility, ListFile file, EarlierImports earlier) throws IOException;
 }

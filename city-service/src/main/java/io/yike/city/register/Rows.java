@@ -3,6 +3,7 @@ package io.yike.city.register;
 import io.yike.tables.Cells;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.TotalRows;
 import io.yike.tables.places.DatumChoice;
 import io.yike.tables.places.RawCoordinates;
 import io.yike.travel.Coordinate;
@@ -26,8 +27,6 @@ final class Rows {
             "(?:合计|总计|小计|共计|汇总|注|备注|说明|填表人|填报人|制表|审核|(?:sub)?total|notes?|notas?|fonte(?=:))(?:[^\\p{L}].*|人.*|单位.*)?",
             Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern TOTAL = Pattern.compile("合计|总计|小计|(?:sub)?total(?: geral)?", Pattern.CASE_INSENSITIVE);
-
     private Rows() {}
 
     /// Returns the next row that is not a total or a note, without placeholders such as `#N/A`; null after the
@@ -40,6 +39,7 @@ final class Rows {
                     fields.put(field, Cells.cut(cell, LONGEST_FIELD));
                 }
             });
+            datums.requireKnownSystem(rawRow);
             datums.find(rawRow).ifPresent(datum -> fields.put(DatumChoice.FIELD, datum.name()));
             TableRow row = new TableRow(rawRow.line(), rawRow.cells(), fields, rawRow.flaw());
             if (!isNote(row)) {
@@ -65,11 +65,10 @@ final class Rows {
         String first =
                 row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
         return row.flaw() == null
-                && NOTE.matcher(first).matches()
+                && (NOTE.matcher(first).matches() || TotalRows.isLabel(first))
                 && row.fields().getOrDefault("address", first).equals(first)
                 && (RawCoordinates.read(row.fields()).isEmpty()
-                        || (!row.fields().containsKey("name")
-                                && TOTAL.matcher(first).matches()));
+                        || (!row.fields().containsKey("name") && TotalRows.isLabel(first)));
     }
 
     /// Builds the values of a sample row for the import report.

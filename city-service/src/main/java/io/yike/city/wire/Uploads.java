@@ -4,7 +4,7 @@ import io.yike.kit.compute.LongComputation;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.tables.UnreadableTable;
+import io.yike.tables.lists.ListImports;
 import io.yike.tables.places.DatumChoice;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +15,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import org.springframework.core.io.Resource;
 
@@ -36,16 +35,7 @@ public final class Uploads {
     /// Parses an upload. An unreadable table results in 400 `malformed_request`.
     public static <T> T read(Resource body, FileParser<T> parser) {
         try {
-            return parser.read(body.getFilePath());
-        } catch (UnreadableTable unreadable) {
-            String kind = unreadable.kind().name().toLowerCase(Locale.ROOT);
-            throw new ProblemException(new Problem(
-                    400,
-                    "malformed_request",
-                    "The request is malformed",
-                    null,
-                    List.of(new FieldProblem("body", kind, unreadable.explanation())),
-                    null));
+            return ListImports.explaining(() -> parser.read(body.getFilePath()));
         } catch (DatumChoice.DatumMissing missing) {
             throw Refusals.malformed("datum", "required", "wgs84, gcj02 or bd09");
         } catch (DatumChoice.DatumConflict conflict) {
@@ -56,8 +46,6 @@ public final class Uploads {
                             "datum",
                             "datum_conflict",
                             "the file names " + conflict.named().name().toLowerCase(Locale.ROOT))));
-        } catch (IOException disk) {
-            throw new UncheckedIOException(disk);
         }
     }
 

@@ -2,14 +2,23 @@ package io.yike.dispatch.couriers;
 
 import io.yike.dispatch.couriers.domain.VehicleKind;
 import io.yike.facts.PhoneNumbers;
+import io.yike.kit.wire.WireValues;
+import io.yike.tables.Cells;
 import io.yike.tables.Columns;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
 import io.yike.tables.lists.Hint;
+import io.yike.tables.lists.ImportQuestion.Example;
+import io.yike.tables.lists.ImportQuestion.Option;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.PersonCells;
-import io.yike.tables.lists.WholeList;
+import io.yike.tables.lists.UnclearList;
+import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.lists.WordFile;
 import io.yike.tables.lists.YesOrNo;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,10 +28,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the columns and rows of a list of couriers.
-public final class CourierList {
+public final class CourierList implements ListLayout {
 
     private static final int MAX_ROWS = 5_000;
     private static final int LONGEST_NAME = 80;
+    private static final int WORDS_SHOWN = 10;
     private static final double MOST = 0.5;
     private static final Map<String, Hint> HINTS = Hint.read(CourierList.class, "words.txt");
 
@@ -36,39 +46,54 @@ public final class CourierList {
         this.phones = phones;
     }
 
-    /// A row, or the reason why it cannot be used.
-    public sealed interface ListedRow {}
-
     /// A courier as a row states them. A null value keeps the current one.
     public record ListedCourier(
             String name,
             @Nullable String phone,
             @Nullable VehicleKind vehicle,
             @Nullable Integer capacity,
-            @Nullable Boolean coolBox)
-            implements ListedRow {}
+            @Nullable Boolean coolBox) {
 
-    /// The web apps have a text for each reason.
-    public record Unusable(String reason) implements ListedRow {}
+        /// Returns the stated values by field.
+        Map<String, String> values() {
+            Map<String, String> values = new HashMap<>(Map.of("name", name));
+            values.compute("phone", (_, _) -> phone);
+            values.compute("vehicle", (_, _) -> WireValues.wireValueOrNull(vehicle));
+            values.compute("capacity", (_, _) -> Objects.toString(capacity, null));
+            values.compute("coolBox", (_, _) -> Objects.toString(coolBox, null));
+            return values;
+        }
+    }
 
-    public WholeList.Kind kind() {
+    @Override
+    public int maxRows() {
+        return MAX_ROWS;
+    }
+
+    @Override
+    public Columns fields() {
         Map<String, List<String>> headings = new TreeMap<>(Objects.requireNonNull(
                 WordFile.read(CourierList.class, "words.txt").get("headings")));
         headings.merge("name", PersonCells.NAME_HEADINGS, CourierList::concat);
         headings.merge("phone", PersonCells.PHONE_HEADINGS, CourierList::concat);
-        return new WholeList.Kind(new Columns(headings), this::chooseColumns, MAX_ROWS);
+        return new Columns(headings);
     }
 
     private static List<String> concat(List<String> first, List<String> second) {
         return Stream.concat(first.stream(), second.stream()).toList();
     }
 
-    private void chooseColumns(ColumnChoice choice) {
+    @Override
+    public void chooseColumns(ColumnChoice choice) {
         choice.reserve(
                 choice.free().filter(column -> column.hints(hint("notPerson"))).toList());
         choice.take("phone", column -> column.hints(hint("phone")));
         choice.take("phone", column -> column.share(cell -> phone(cell) != null) > MOST);
-        choice.take("vehicle", column -> column.share(cell -> vehicle(cell) != null) > MOST);
+        choice.take(
+                "vehicle",
+                column -> column.share(cell ->
+                                vehicle(cell) != null || hint("motorcycle").isIn(cell))
+                        > MOST);
         if (!choice.has("lastName")) {
             choice.take("name", column -> column.hints(hint("person")) && column.wordShare() > MOST);
             choice.take(
@@ -80,8 +105,44 @@ public final class CourierList {
         return Objects.requireNonNull(HINTS.get(key));
     }
 
-    public ListedRow read(TableRow row) {
-        String name = name(row);
+    /// Returns the usable rows in their order, and skips the others.
+    Map<TableRow, ListedCourier> read(ListFile file) throws UnclearList {
+        file.require("No column has the couriers' names", "name", "lastName");
+        VehicleKind otherVehicle = askAboutOtherVehicles(file);
+        Map<TableRow, ListedCourier> listed = new LinkedHashMap<>();
+        for (TableRow row : file.rows()) {
+            try {
+                listed.put(row, read(row, otherVehicle));
+            } catch (UnusableRow unusable) {
+                file.skip(row, unusable.reason());
+            }
+        }
+        return listed;
+    }
+
+    /// Asks the question `otherVehicle` if the file has words such as "motorcycle", which are none of Yike's kinds.
+    private static @Nullable VehicleKind askAboutOtherVehicles(ListFile file) throws UnclearList {
+        List<Example> words = file.rows().stream()
+                .flatMap(row -> Stream.ofNullable(PersonCells.value(row, "vehicle")))
+                .distinct()
+                .filter(cell -> vehicle(cell) == null)
+                .limit(WORDS_SHOWN)
+                .map(cell -> new Example("", Cells.cut(cell, LONGEST_NAME)))
+                .toList();
+        if (words.isEmpty()) {
+            return null;
+        }
+        List<Option> options = Stream.concat(
+                        Stream.of(new Option("none", "", words)),
+                        VEHICLES.stream().map(kind -> new Option(WireValues.wireValue(kind), "", List.of())))
+                .toList();
+        String answer =
+                file.ask("otherVehicle", "The vehicle \"" + words.getFirst().value() + "\" is unknown", options);
+        return answer.equals("none") ? null : WireValues.constant(VehicleKind.class, answer);
+    }
+
+    private ListedCourier read(TableRow row, @Nullable VehicleKind otherVehicle) {
+        String name = PersonCells.name(row);
         String phone = PersonCells.value(row, "phone");
         String vehicle = PersonCells.value(row, "vehicle");
         String capacity = Optional.ofNullable(PersonCells.value(row, "capacity"))
@@ -89,19 +150,16 @@ public final class CourierList {
                 .orElse(null);
         String coolBox = PersonCells.value(row, "coolBox");
         if (name.codePoints().noneMatch(Character::isLetter)) {
-            return new Unusable("name_missing");
+            throw new UnusableRow("name_missing");
         }
         if (name.length() > LONGEST_NAME) {
-            return new Unusable("text_too_long");
+            throw new UnusableRow("text_too_long");
         }
         if (phone != null && phone(phone) == null) {
-            return new Unusable("phone_invalid");
-        }
-        if (vehicle != null && vehicle(vehicle) == null) {
-            return new Unusable("vehicle_unknown");
+            throw new UnusableRow("phone_invalid");
         }
         if (capacity != null && !capacity.matches("[1-5]([.,]0+)?")) {
-            return new Unusable("deliveries_invalid");
+            throw new UnusableRow("deliveries_invalid");
         }
         // For a cool box, 无 is an answer and no missing value.
         Boolean hasCoolBox = switch (row.fields().getOrDefault("coolBox", "")) {
@@ -110,28 +168,18 @@ public final class CourierList {
             default -> coolBox == null ? null : YesOrNo.read(coolBox);
         };
         if (coolBox != null && hasCoolBox == null) {
-            return new Unusable("yes_or_no");
+            throw new UnusableRow("yes_or_no");
         }
         return new ListedCourier(
                 name,
                 phone == null ? null : phone(phone),
-                vehicle == null ? null : vehicle(vehicle),
+                vehicle == null ? null : Optional.ofNullable(vehicle(vehicle)).orElse(otherVehicle),
                 capacity == null ? null : Integer.valueOf(capacity.substring(0, 1)),
                 hasCoolBox);
     }
 
-    private static String name(TableRow row) {
-        String whole = Objects.toString(PersonCells.value(row, "name"), "");
-        String first = Objects.toString(PersonCells.value(row, "firstName"), whole);
-        String last = Objects.toString(PersonCells.value(row, "lastName"), "");
-        if (!whole.isEmpty() && whole.contains(last)) {
-            return whole;
-        }
-        return (Hint.isWrittenWithoutSpaces(last) ? last + first : first + " " + last).strip();
-    }
-
     private @Nullable String phone(String cell) {
-        return PersonCells.repairCode(cell).flatMap(phones::toE164).orElse(null);
+        return PersonCells.phone(cell, phones::toE164).orElse(null);
     }
 
     private static @Nullable VehicleKind vehicle(String cell) {

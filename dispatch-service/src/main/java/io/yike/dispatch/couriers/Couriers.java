@@ -207,18 +207,23 @@ public class Couriers {
                 .list();
     }
 
-    /// Returns a fleet's couriers, including retired ones, and makes other imports of that fleet wait.
+    /// Returns a fleet's couriers, including retired ones.
     ///
     /// @param fleetId null for the independent couriers
-    public List<Courier> lockFleet(@Nullable UUID fleetId) {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtextextended(:name, 0))")
-                .param("name", "fleet " + fleetId)
-                .query()
-                .listOfRows();
+    List<Courier> listOfFleet(@Nullable UUID fleetId) {
         return jdbc.sql("SELECT * FROM courier WHERE fleet_id IS NOT DISTINCT FROM :fleetId::uuid AND store_id IS NULL")
                 .param("fleetId", fleetId)
                 .query(Row.to(Couriers::courier))
                 .list();
+    }
+
+    /// Returns those of the numbers that a fleet's active couriers have.
+    Set<String> findPhonesInFleets(Set<String> phones) {
+        return Set.copyOf(jdbc.sql(
+                        "SELECT phone FROM courier WHERE fleet_id IS NOT NULL AND NOT retired AND phone = ANY (:phones)")
+                .param("phones", phones.toArray(String[]::new))
+                .query(Row.to(row -> row.text("phone")))
+                .list());
     }
 
     public List<Courier> listOnShift() {

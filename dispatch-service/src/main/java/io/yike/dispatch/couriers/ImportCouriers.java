@@ -3,11 +3,14 @@ package io.yike.dispatch.couriers;
 import io.yike.dispatch.couriers.CourierList.ListedCourier;
 import io.yike.dispatch.couriers.domain.Courier;
 import io.yike.dispatch.couriers.domain.Equipment;
-import io.yike.kit.wire.WireValues;
-import io.yike.tables.RowLog;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.Hint;
-import io.yike.tables.lists.WholeList;
+import io.yike.tables.lists.ImportQuestion.Example;
+import io.yike.tables.lists.ImportQuestion.Option;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.UnclearList;
+import io.yike.tables.lists.UnusableRow;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,13 +20,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /// Registers and updates the couriers of a list. A row finds its courier by phone number, or else by name, and only
 /// within the fleet.
@@ -54,94 +57,176 @@ public class ImportCouriers {
             RowEffect effect,
             @Nullable UUID courierId) {}
 
-    /// Imports the rows, and records each in the list's log.
+    /// Imports the rows in the caller's transaction.
     ///
     /// @param fleetId null for independent couriers
-    @Transactional
-    public List<Imported> run(@Nullable UUID fleetId, WholeList list, CourierList reader, boolean isDryRun) {
-        // A courier who has returned has a retired record too.
-        List<Courier> known = couriers.lockFleet(fleetId).stream()
-                .sorted(Comparator.comparing(Courier::retired))
-                .toList();
-        Map<String, List<Courier>> byKey = new HashMap<>();
-        known.forEach(courier -> Stream.concat(
-                        Stream.ofNullable(courier.phone()), Stream.of(comparable(courier.name())))
-                .forEach(key ->
-                        byKey.computeIfAbsent(key, _ -> new ArrayList<>()).add(courier)));
-        Set<Object> seen = new HashSet<>();
-        List<Imported> imported = new ArrayList<>();
-        RowLog log = list.table().log();
-        for (TableRow row : list.rows()) {
-            switch (reader.read(row)) {
-                case CourierList.Unusable(String reason) -> log.skipped(row, reason);
-                case ListedCourier listed -> {
-                    List<Courier> matches = matches(listed, byKey);
-                    String reason = refusal(listed, matches, seen);
-                    if (reason == null) {
-                        imported.add(
-                                matches.isEmpty()
-                                        ? add(row.line(), listed, fleetId, isDryRun)
-                                        : update(row.line(), listed, matches.getFirst(), isDryRun));
-                        log.used(row, () -> preview(listed));
-                    } else {
-                        log.skipped(row, reason);
+    public List<Imported> run(@Nullable UUID fleetId, CourierList reader, ListFile file, EarlierImports earlier)
+            throws UnclearList {
+        return new Run(fleetId, file, earlier, reader.read(file)).importAll();
+    }
+
+    private final class Run {
+
+        private final @Nullable UUID fleetId;
+        private final ListFile file;
+        private final EarlierImports earlier;
+        private final Map<TableRow, ListedCourier> rows;
+        private final Set<String> listedPhones;
+        private final Set<String> phonesInFleets;
+
+        /// By id, by phone number and by name.
+        private final Map<String, List<Courier>> known = new HashMap<>();
+
+        private final Set<Object> seen = new HashSet<>();
+
+        private Run(@Nullable UUID fleetId, ListFile file, EarlierImports earlier, Map<TableRow, ListedCourier> rows) {
+            this.fleetId = fleetId;
+            this.file = file;
+            this.earlier = earlier;
+            this.rows = rows;
+            this.listedPhones = rows.values().stream()
+                    .flatMap(listed -> Stream.ofNullable(listed.phone()))
+                    .collect(Collectors.toSet());
+            // Only an operator imports independent couriers, and may learn who rides for a fleet.
+            this.phonesInFleets = fleetId == null ? couriers.findPhonesInFleets(listedPhones) : Set.of();
+            // A courier who has returned has a retired record too.
+            couriers.listOfFleet(fleetId).stream()
+                    .sorted(Comparator.comparing(Courier::retired))
+                    .forEach(courier -> Stream.of(courier.id().toString(), courier.phone(), comparable(courier.name()))
+                            .filter(Objects::nonNull)
+                            .forEach(key -> known.computeIfAbsent(key, _ -> new ArrayList<>())
+                                    .add(courier)));
+        }
+
+        private List<Imported> importAll() throws UnclearList {
+            List<Imported> imported = new ArrayList<>();
+            for (Map.Entry<TableRow, ListedCourier> row : rows.entrySet()) {
+                ListedCourier listed = row.getValue();
+                try {
+                    Courier match = find(listed);
+                    if (!seen.add(Objects.requireNonNullElse(listed.phone(), comparable(listed.name())))
+                            || (match != null && !seen.add(match.id()))) {
+                        throw new UnusableRow("listed_twice");
                     }
+                    long line = row.getKey().line();
+                    Imported result = match == null ? add(line, listed) : update(line, listed, match);
+                    Optional.ofNullable(result.courierId())
+                            .ifPresent(id -> earlier.remember(key(listed), id, listed.values()));
+                    imported.add(result);
+                    file.used(row.getKey(), listed::values);
+                } catch (UnusableRow unusable) {
+                    file.skip(row.getKey(), unusable.reason());
                 }
             }
+            return imported;
         }
-        return imported;
+
+        private @Nullable Courier find(ListedCourier listed) throws UnclearList {
+            Optional<Courier> same = earlier.find(key(listed))
+                    .flatMap(id -> known(id).stream().findFirst())
+                    .filter(courier -> !courier.retired());
+            if (same.isPresent()) {
+                return same.get();
+            }
+            List<Courier> matches = matches(listed);
+            if (matches.size() > 1) {
+                throw new UnusableRow("courier_unclear");
+            }
+            if (matches.isEmpty()) {
+                if (listed.phone() != null && phonesInFleets.contains(listed.phone())) {
+                    throw new UnusableRow("courier_in_fleet");
+                }
+                if (earlier.had(key(listed))) {
+                    throw new UnusableRow("removed_since");
+                }
+                return findWithFormerPhone(listed);
+            }
+            Courier match = matches.getFirst();
+            if (match.retired()) {
+                throw new UnusableRow("courier_retired");
+            }
+            // A mistyped number must not give one courier's login and pay to another.
+            if (!comparable(match.name()).equals(comparable(listed.name()))) {
+                throw new UnusableRow("phone_of_another");
+            }
+            return match;
+        }
+
+        private List<Courier> known(@Nullable String key) {
+            return known.getOrDefault(key, List.of());
+        }
+
+        private List<Courier> matches(ListedCourier listed) {
+            return known(listed.phone()).isEmpty()
+                    ? known(comparable(listed.name())).stream()
+                            .filter(courier -> listed.phone() == null || courier.phone() == null)
+                            .toList()
+                    : known(listed.phone()).subList(0, 1);
+        }
+
+        /// A namesake whose number the file lacks may be the same person, or another.
+        private @Nullable Courier findWithFormerPhone(ListedCourier listed) throws UnclearList {
+            List<Courier> namesakes = known(comparable(listed.name())).stream()
+                    .filter(courier -> !courier.retired() && !listedPhones.contains(courier.phone()))
+                    .toList();
+            if (namesakes.isEmpty()) {
+                return null;
+            }
+            Example example = new Example(listed.name(), namesakes.getFirst().phone() + " → " + listed.phone());
+            List<Option> options =
+                    List.of(new Option("other", "", List.of()), new Option("same", "", List.of(example)));
+            if (file.ask("newPhone", "A courier's name has another phone number", options)
+                    .equals("other")) {
+                return null;
+            }
+            if (namesakes.size() > 1) {
+                throw new UnusableRow("courier_unclear");
+            }
+            return namesakes.getFirst();
+        }
+
+        private Imported add(long line, ListedCourier listed) {
+            UUID id = file.isDryRun()
+                    ? null
+                    : registerCourier
+                            .register(
+                                    listed.name(),
+                                    listed.phone(),
+                                    fleetId,
+                                    Objects.requireNonNullElse(listed.capacity(), RegisterCourier.DEFAULT_CAPACITY),
+                                    Equipment.UNKNOWN.with(listed.vehicle(), listed.coolBox()))
+                            .id();
+            return new Imported(line, listed, RowEffect.ADDED, id);
+        }
+
+        private Imported update(long line, ListedCourier listed, Courier before) throws UnclearList {
+            Set<String> changes = earlier.changes(
+                    before.id(),
+                    listed.name(),
+                    listed.values(),
+                    field -> !edited(before, listed, Set.of(field)).equals(before));
+            // An edit that was made meanwhile wins.
+            boolean isChanged = !changes.isEmpty()
+                    && (file.isDryRun()
+                            || couriers.edit(edited(before, listed, changes)).isPresent());
+            return new Imported(line, listed, isChanged ? RowEffect.CHANGED : RowEffect.UNCHANGED, before.id());
+        }
     }
 
-    private static List<Courier> matches(ListedCourier listed, Map<String, List<Courier>> byKey) {
-        if (listed.phone() != null && byKey.containsKey(listed.phone())) {
-            return List.of(byKey.get(listed.phone()).getFirst());
-        }
-        return byKey.getOrDefault(comparable(listed.name()), List.of()).stream()
-                .filter(courier -> listed.phone() == null || courier.phone() == null)
-                .toList();
-    }
-
-    private static @Nullable String refusal(ListedCourier listed, List<Courier> matches, Set<Object> seen) {
-        if (matches.size() > 1) {
-            return "courier_unclear";
-        }
-        Courier match = matches.isEmpty() ? null : matches.getFirst();
-        if (match != null && match.retired()) {
-            return "courier_retired";
-        }
-        // A mistyped number must not give one courier's login and pay to another.
-        if (match != null && !comparable(match.name()).equals(comparable(listed.name()))) {
-            return "phone_of_another";
-        }
-        boolean isNew = seen.add(Objects.requireNonNullElse(listed.phone(), comparable(listed.name())));
-        return isNew && (match == null || seen.add(match.id())) ? null : "listed_twice";
-    }
-
-    private Imported add(long line, ListedCourier listed, @Nullable UUID fleetId, boolean isDryRun) {
-        UUID id = isDryRun
-                ? null
-                : registerCourier
-                        .register(
-                                listed.name(),
-                                listed.phone(),
-                                fleetId,
-                                Objects.requireNonNullElse(listed.capacity(), RegisterCourier.DEFAULT_CAPACITY),
-                                Equipment.UNKNOWN.with(listed.vehicle(), listed.coolBox()))
-                        .id();
-        return new Imported(line, listed, RowEffect.ADDED, id);
-    }
-
-    private Imported update(long line, ListedCourier listed, Courier before, boolean isDryRun) {
-        Courier after = before.edited(
+    private static Courier edited(Courier before, ListedCourier listed, Set<String> fields) {
+        return before.edited(
                 before.name(),
-                listed.phone() == null ? before.phone() : listed.phone(),
-                Objects.requireNonNullElse(listed.capacity(), before.capacity()),
-                before.equipment().with(listed.vehicle(), listed.coolBox()),
+                fields.contains("phone") ? listed.phone() : before.phone(),
+                fields.contains("capacity") ? Objects.requireNonNull(listed.capacity()) : before.capacity(),
+                before.equipment()
+                        .with(
+                                fields.contains("vehicle") ? listed.vehicle() : null,
+                                fields.contains("coolBox") ? listed.coolBox() : null),
                 false);
-        // An edit that was made meanwhile wins.
-        boolean isChanged =
-                !after.equals(before) && (isDryRun || couriers.edit(after).isPresent());
-        return new Imported(line, listed, isChanged ? RowEffect.CHANGED : RowEffect.UNCHANGED, before.id());
+    }
+
+    private static String key(ListedCourier listed) {
+        return comparable(listed.name()) + ' ' + listed.phone();
     }
 
     private static String comparable(String name) {
@@ -150,12 +235,5 @@ public class ImportCouriers {
                         .split("[\\s,]+", -1))
                 .sorted(Hint.isWrittenWithoutSpaces(name) ? (_, _) -> 0 : Comparator.<String>naturalOrder())
                 .collect(Collectors.joining());
-    }
-
-    private static Map<String, String> preview(ListedCourier listed) {
-        Map<String, String> values = new HashMap<>(Map.of("name", listed.name()));
-        values.compute("phone", (_, _) -> listed.phone());
-        values.compute("vehicle", (_, _) -> WireValues.wireValueOrNull(listed.vehicle()));
-        return values;
     }
 }

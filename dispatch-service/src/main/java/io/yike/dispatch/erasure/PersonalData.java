@@ -6,6 +6,7 @@ import io.yike.dispatch.proof.domain.Photo;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
+import io.yike.tables.lists.EarlierImports;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -193,6 +194,7 @@ public class PersonalData {
         jdbc.sql("DELETE FROM courier_position WHERE courier_id = ANY (:couriers)")
                 .param("couriers", couriers.toArray(UUID[]::new))
                 .update();
+        EarlierImports.erase(jdbc, couriers);
         return couriers.size();
     }
 

@@ -38,6 +38,9 @@ final class JsonFile {
     /// The members of the outermost object that hold the rows: GeoJSON's, and those of open data portals.
     private static final Set<String> ROW_ARRAYS = Set.of("features", "records", "results", "items", "data", "elements");
 
+    /// With this member, an ArcGIS server says that it has left rows out. It becomes a heading.
+    private static final String CUT_SHORT = "exceededTransferLimit";
+
     private static final Set<String> PROPERTIES = Set.of("properties", "attributes");
     private static final List<String> OWN_COLUMNS = List.of("longitude", "latitude", "crs");
 
@@ -55,6 +58,7 @@ final class JsonFile {
 
     private int rows;
     private String crs = "";
+    private boolean isCutShort;
 
     /// The characters that were read for the current tree; -1 between trees.
     private int treeCharacters = -1;
@@ -123,6 +127,9 @@ final class JsonFile {
             String name = parser.currentName();
             if (parser.nextToken() == JsonToken.START_ARRAY && ROW_ARRAYS.contains(name)) {
                 readRows(parser);
+            } else if (name.equals(CUT_SHORT)) {
+                isCutShort = parser.currentToken() == JsonToken.VALUE_TRUE;
+                parser.skipChildren();
             } else if (name.equals("crs")) {
                 crs = readTree(parser).at("/properties/name").asString("");
             } else if (name.equals("spatialReference")) {
@@ -143,16 +150,27 @@ final class JsonFile {
             if (!row.isObject()) {
                 continue;
             }
-            rows++;
-            boolean isFeature = PROPERTIES.stream().anyMatch(row::has)
-                    || row.path("geometry").isObject();
-            addCentre(row.path("geometry"));
-            for (Map.Entry<String, JsonNode> member : row.properties()) {
-                String name = member.getKey();
-                if (!isFeature
-                        || !Set.of("type", "geometry", "bbox", "geometry_name").contains(name)) {
-                    add(List.of(PROPERTIES.contains(name) ? "properties" : name), member.getValue());
+            JsonNode geometry = row.path("geometry");
+            JsonNode positions = geometry.path("coordinates");
+            if (geometry.path("type").asString("").equals("MultiPoint") && !positions.isEmpty()) {
+                for (JsonNode position : positions) {
+                    addRow(row, JSON.createObjectNode().set("coordinates", position));
                 }
+            } else {
+                addRow(row, geometry);
+            }
+        }
+    }
+
+    private void addRow(JsonNode row, JsonNode geometry) throws UnreadableTable {
+        rows++;
+        boolean isFeature = PROPERTIES.stream().anyMatch(row::has) || geometry.isObject();
+        addCentre(geometry);
+        for (Map.Entry<String, JsonNode> member : row.properties()) {
+            String name = member.getKey();
+            if (!isFeature
+                    || !Set.of("type", "geometry", "bbox", "geometry_name").contains(name)) {
+                add(List.of(PROPERTIES.contains(name) ? "properties" : name), member.getValue());
             }
         }
     }
@@ -215,6 +233,9 @@ final class JsonFile {
     private Workbook finish() throws UnreadableTable {
         for (int row = 1; row <= rows && !crs.isEmpty(); row++) {
             grid.text(row, column(List.of("", "crs")), Cells.cut(crs, 100));
+        }
+        if (isCutShort) {
+            column(List.of("", CUT_SHORT));
         }
         Set<String> taken = new HashSet<>();
         OWN_COLUMNS.stream()

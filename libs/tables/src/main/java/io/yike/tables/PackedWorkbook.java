@@ -84,7 +84,10 @@ final class PackedWorkbook implements Workbook {
         Arrays.sort(grid.runs, 0, grid.size);
         sheets.add(new Sheet(
                 decoder.apply(name),
-                isForm -> isForm ? new MergedRecords(new GridRecords(grid), grid.spans) : new GridRecords(grid),
+                isFilled -> {
+                    List<Span> filled = grid.spans.stream().filter(isFilled).toList();
+                    return filled.isEmpty() ? new GridRecords(grid) : new MergedRecords(new GridRecords(grid), filled);
+                },
                 grid.uncalculatedLines));
     }
 

@@ -8,8 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// A workbook's shared strings and cells. Strings are packed as UTF-8 into byte arrays, so a million names have almost
-/// no
-/// memory overhead.
+/// no memory overhead.
 final class SharedTexts {
 
     private static final int PAGE = 1 << 20;

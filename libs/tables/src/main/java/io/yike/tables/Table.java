@@ -186,7 +186,7 @@ public final class Table implements Closeable {
     }
 
     private Records openAfterHeading(Part part, RowLog skipped) throws IOException {
-        Records opened = part.rows().open();
+        Records opened = part.rows().open(_ -> columns.isForm());
         try {
             long headingLine = part.found().line();
             Line line = headingLine == 0 ? null : opened.next();

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// A file whose sheet and columns the caller chooses by their content. It needs no known heading, and can be read any
 /// number of times.
@@ -54,7 +56,7 @@ public final class TableFile implements Closeable {
             List<TableRow> rows = new ArrayList<>();
             List<String> texts = part.found().heading().texts();
             int width = texts.size();
-            try (Records records = part.rows().open()) {
+            try (Records records = part.rows().open(_ -> columns.isForm())) {
                 int cellsLeft = SAMPLED_CELLS / source.parts().size();
                 for (Records.Line line = records.next();
                         line != null && cellsLeft > 0 && rows.size() < SAMPLED_ROWS;
@@ -89,6 +91,19 @@ public final class TableFile implements Closeable {
     ///
     /// @param places the position of each field's column
     public Table read(List<Integer> sheets, Map<String, Integer> places) throws IOException {
+        return read(sheets, places, false);
+    }
+
+    /// Like [#read], but a cell that is merged over several rows applies to each, unless it is a count.
+    public Table readWithMergedCells(List<Integer> sheets, Map<String, Integer> places) throws IOException {
+        return read(sheets, places, true);
+    }
+
+    private Table read(List<Integer> sheets, Map<String, Integer> places, boolean fillsMerged) throws IOException {
+        Set<Integer> filled = places.entrySet().stream()
+                .filter(place -> fillsMerged && !columns.holdsCounts(place.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
         List<Part> parts = new ArrayList<>();
         for (int sheet : sheets) {
             Part part = source.parts().get(sheet);
@@ -96,7 +111,9 @@ public final class TableFile implements Closeable {
             parts.add(new Part(
                     part.name(),
                     new Found(heading, part.found().line(), null, 0),
-                    part.rows(),
+                    isFilled -> part.rows()
+                            .open(isFilled.or(
+                                    span -> span.first() > part.found().line() && filled.contains(span.column()))),
                     part.uncalculatedLines()));
         }
         return new Table(new TableSource(parts, source.encoding(), source.format(), () -> {}), columns, options);

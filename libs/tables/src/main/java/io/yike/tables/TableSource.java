@@ -2,6 +2,7 @@ package io.yike.tables;
 
 import io.yike.tables.HeadingSearch.Found;
 import io.yike.tables.UnreadableTable.Kind;
+import io.yike.tables.Workbook.Rows;
 import io.yike.tables.Workbook.Sheet;
 import java.io.Closeable;
 import java.io.IOException;
@@ -45,14 +46,7 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
     /// A text file or a sheet, with the position of its header.
     ///
     /// @param uncalculatedLines see [Sheet]
-    record Part(String name, Found found, Opening rows, Map<Integer, Long> uncalculatedLines) {}
-
-    /// Opens the rows from the first one, any number of times.
-    @FunctionalInterface
-    interface Opening {
-
-        Records open() throws IOException;
-    }
+    record Part(String name, Found found, Rows rows, Map<Integer, Long> uncalculatedLines) {}
 
     /// Opens the file.
     ///
@@ -93,7 +87,7 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
         Part foundByShape = null;
         for (char separator : SEPARATORS) {
             HeadingSearch search = new HeadingSearch(TextRecords.trying(beginning, separator), columns);
-            Opening rows = () -> TextRecords.of(TextFile.read(path, encoding), separator);
+            Rows rows = _ -> TextRecords.of(TextFile.read(path, encoding), separator);
             Found found = takesAnyTable ? null : search.byNames();
             if (found != null && (foundByNames == null || found.isBetterThan(foundByNames.found()))) {
                 foundByNames = new Part("", found, rows, Map.of());
@@ -113,7 +107,7 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
 
     /// Parses the whole text, so that a stray quote is found before any row has taken effect.
     private static void requireParsable(Part text) throws IOException {
-        try (Records records = text.rows().open()) {
+        try (Records records = text.rows().open(_ -> false)) {
             for (Records.Line line = records.next(); line != null; line = records.next()) {
                 if (line.number() >= text.found().line()) {
                     records.expect(text.found().heading().texts().size(), Set.of(), DecimalMark.POINT);
@@ -149,9 +143,9 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
             List<Part> foundByNames = new ArrayList<>();
             Part foundByShape = null;
             for (Sheet sheet : workbook.sheets()) {
-                Opening rows = () -> new BoundedRecords(sheet.rows().open(columns.isForm()), fileBytes);
+                Rows rows = isFilled -> new BoundedRecords(sheet.rows().open(isFilled), fileBytes);
                 HeadingSearch search;
-                try (Records records = rows.open()) {
+                try (Records records = rows.open(_ -> columns.isForm())) {
                     search = new HeadingSearch(records, columns);
                 }
                 if (takesAnyTable) {

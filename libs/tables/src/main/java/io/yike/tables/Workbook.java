@@ -1,12 +1,14 @@
 package io.yike.tables;
 
 import io.yike.memory.BudgetExceeded;
+import io.yike.tables.MergedRecords.Span;
 import io.yike.tables.UnreadableTable.Kind;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A file of sheets with cells, in any format.
@@ -35,8 +37,8 @@ interface Workbook extends Closeable {
 
         /// Starts at the first row.
         ///
-        /// @param isForm whether a vertically merged cell applies to each of its rows
-        Records open(boolean isForm) throws IOException;
+        /// @param isFilled whether a vertically merged cell applies to each of its rows
+        Records open(Predicate<Span> isFilled) throws IOException;
     }
 
     /// Converts a parser's exception. A nested [UnreadableTable] is unwrapped, a [BudgetExceeded] is thrown, and

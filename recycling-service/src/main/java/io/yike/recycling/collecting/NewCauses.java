@@ -59,8 +59,7 @@ class NewCauses {
     }
 
     /// Lists the causes. A silent sensor sends a crew once a day, unless its bin has a schedule. A calendar that has
-    /// not
-    /// counted the last visit yet gives no cause.
+    /// not counted the last visit yet gives no cause.
     List<NewCause> list(Instant now) {
         var collecting = settings.collecting();
         return filling("""

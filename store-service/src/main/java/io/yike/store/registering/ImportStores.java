@@ -3,8 +3,12 @@ package io.yike.store.registering;
 import io.yike.store.registering.domain.BranchNames;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.registering.domain.Store;
+import io.yike.tables.lists.EarlierImports;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.UnusableRow;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -38,27 +42,6 @@ public class ImportStores {
         this.transactions = new TransactionTemplate(transactions);
     }
 
-    /// A row that cannot be used.
-    public static final class UnusableRow extends RuntimeException {
-
-        private final String field;
-        private final String code;
-
-        public UnusableRow(String field, String code, @Nullable String message) {
-            super(message, null, false, false);
-            this.field = field;
-            this.code = code;
-        }
-
-        public String field() {
-            return field;
-        }
-
-        public String code() {
-            return code;
-        }
-    }
-
     /// A row of the list. Its methods throw [UnusableRow].
     public interface ListedStore {
 
@@ -70,6 +53,12 @@ public class ImportStores {
         ///
         /// @param storeId null for a new store, like `before`
         Profile profile(@Nullable UUID storeId, @Nullable Profile before);
+
+        /// The row's values by field; empty for a program's line, which states the whole profile.
+        Map<String, String> values();
+
+        /// Returns the row with only these of its values.
+        ListedStore only(Set<String> fields);
     }
 
     /// What a row does.
@@ -85,8 +74,8 @@ public class ImportStores {
     public record Imported(
             Profile profile, RowEffect effect, @Nullable UUID storeId) {}
 
-    public Run begin(UUID chainId, Editor editor, boolean isDryRun) {
-        return new Run(chainId, editor, isDryRun);
+    public Run begin(UUID chainId, Editor editor, boolean isDryRun, EarlierImports earlier) {
+        return new Run(chainId, editor, isDryRun, earlier);
     }
 
     /// One import, which takes the rows in order.
@@ -95,14 +84,24 @@ public class ImportStores {
         private final UUID chainId;
         private final Editor editor;
         private final boolean isDryRun;
+        private final EarlierImports earlier;
         private final BranchNames names;
+        private final boolean mayAsk;
         private final Set<Object> listed = new HashSet<>();
 
-        private Run(UUID chainId, Editor editor, boolean isDryRun) {
+        private Run(UUID chainId, Editor editor, boolean isDryRun, EarlierImports earlier) {
+            this.earlier = earlier;
             this.chainId = chainId;
             this.editor = editor;
             this.isDryRun = isDryRun;
-            this.names = new BranchNames(stores.listOfChain(chainId));
+            List<Store> branches = stores.listOfChain(chainId);
+            this.names = new BranchNames(branches);
+            this.mayAsk = !branches.stream().map(Store::id).allMatch(earlier::knows);
+        }
+
+        /// Whether a row can raise a question, which must be answered before any row is stored.
+        public boolean mayAsk() {
+            return mayAsk;
         }
 
         /// Applies a row.
@@ -110,11 +109,13 @@ public class ImportStores {
         /// @throws UnusableRow if nothing was changed
         public Imported apply(ListedStore row) {
             String reference = row.reference();
+            String key = BranchNames.key(reference) + ' ' + BranchNames.key(Objects.requireNonNullElse(row.name(), ""));
             Optional<UUID> known = names.findByReference(reference)
                     .or(() -> Optional.ofNullable(row.name())
                             .flatMap(names::findByName)
                             .filter(store -> store.profile().reference() == null))
-                    .map(Store::id);
+                    .map(Store::id)
+                    .or(() -> earlier.find(key).map(UUID::fromString));
             Object identity = known.<Object>map(id -> id).orElse(BranchNames.key(reference));
             if (listed.contains(identity)) {
                 throw new UnusableRow("reference", "listed_twice", "An earlier row lists the same store");
@@ -128,7 +129,15 @@ public class ImportStores {
                         .or(() -> known)
                         .flatMap(stores::lock)
                         .filter(found -> chainId.equals(found.profile().chainId()));
-                return store.map(found -> edit(row, found)).orElseGet(() -> register(row));
+                if (store.isEmpty() && earlier.had(key)) {
+                    throw new UnusableRow("reference", "removed_since", "The store has left the chain");
+                }
+                Imported result = store.map(found -> edit(row, found)).orElseGet(() -> register(row));
+                if (!isDryRun) {
+                    earlier.remember(key, Objects.requireNonNull(result.storeId()), row.values());
+                    earlier.save();
+                }
+                return result;
             }));
             listed.add(identity);
             return imported;
@@ -142,6 +151,15 @@ public class ImportStores {
                     isDryRun ? null : registerStore.register(profile, editor).id());
         }
 
+        private ListedStore changesOf(ListedStore row, UUID storeId, Profile before) {
+            Profile kept = row.only(Set.of()).profile(storeId, before);
+            return row.only(ListImports.explaining(() -> earlier.changes(
+                    storeId,
+                    before.name(),
+                    row.values(),
+                    field -> !row.only(Set.of(field)).profile(storeId, before).equals(kept))));
+        }
+
         private Imported edit(ListedStore row, Store store) {
             if (store.isRetired()) {
                 throw new UnusableRow("reference", "store_retired", "An operator has retired the store");
@@ -151,7 +169,7 @@ public class ImportStores {
                     .filter(_ -> editor instanceof Editor.Chain)
                     .map(proposed -> store.profile().with(proposed.claim()))
                     .orElse(store.profile());
-            Profile stated = row.profile(store.id(), before);
+            Profile stated = changesOf(row, store.id(), before).profile(store.id(), before);
             Profile after = stated.inChain(
                     chainId, Objects.requireNonNullElse(before.reference(), row.reference()), stated.chainOnly());
             if (after.equals(before)) {

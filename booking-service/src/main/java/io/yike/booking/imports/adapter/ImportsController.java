@@ -10,25 +10,14 @@ import io.yike.contracts.booking.model.FacilityImportJson;
 import io.yike.contracts.booking.model.FacilityListJson;
 import io.yike.facts.CityFacts;
 import io.yike.kit.compute.LongComputation;
-import io.yike.kit.problem.Problem;
-import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.WireValues;
 import io.yike.tables.ReadOptions;
-import io.yike.tables.UnreadableTable;
-import io.yike.tables.lists.ListReader;
-import io.yike.tables.lists.ListTooLarge;
-import io.yike.tables.lists.UnclearList;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.HashMap;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.ListReader.Upload;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
@@ -65,48 +54,38 @@ class ImportsController implements FacilityImportsApi {
             @Nullable String otherStatus,
             @Nullable String pricePer,
             @Nullable String descriptions,
-            @Nullable String dateOrder) {
+            @Nullable String dateOrder,
+            @Nullable String existing) {
         Caller caller = currentCaller.get();
         caller.require(Role.KEEPER, Role.OPERATOR);
         Refusals.requireKeeper(caller, facilityId);
         Facility facility = facilities.find(facilityId).orElseThrow(Refusals::notFound);
-        Map<String, String> answers = new HashMap<>();
-        answers.compute("sheet", (_, _) -> sheet);
-        answers.compute("branch", (_, _) -> branch);
-        answers.compute("otherStatus", (_, _) -> otherStatus);
-        answers.compute("pricePer", (_, _) -> pricePer);
-        answers.compute("descriptions", (_, _) -> descriptions);
-        answers.compute("dateOrder", (_, _) -> dateOrder);
+        Map<String, String> answers = Upload.answers(
+                "sheet",
+                sheet,
+                "branch",
+                branch,
+                "otherStatus",
+                otherStatus,
+                "pricePer",
+                pricePer,
+                "descriptions",
+                descriptions,
+                "dateOrder",
+                dateOrder,
+                "existing",
+                existing);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        ImportList.Report report = IMPORTS.run(() -> run(
-                facility,
-                list.getValue(),
-                body,
-                path -> new ListReader.Upload(path, options, answers, trial, caller.subject())));
+        var upload = new Upload(ListImports.explaining(body::getFilePath), options, answers, trial, caller.subject());
+        ImportList.Report report;
+        try {
+            report = IMPORTS.run(() -> importList.run(facility, list.getValue(), upload));
+        } catch (Borrowers.NumberTaken taken) {
+            throw Refusals.changedMeanwhile();
+        }
         if (!trial && report.counts().hasNoEntries()) {
             throw Refusals.unprocessable("nothing_imported", "No row of the file was imported", "body");
         }
         return ResponseEntity.ok(ImportWire.report(report));
-    }
-
-    private ImportList.Report run(
-            Facility facility, String list, Resource body, Function<Path, ListReader.Upload> upload) {
-        try {
-            return importList.run(facility, list, upload.apply(body.getFilePath()));
-        } catch (UnreadableTable unreadable) {
-            throw malformed("body", WireValues.wireValue(unreadable.kind()), unreadable.explanation());
-        } catch (UnclearList unclear) {
-            throw malformed(unclear.field(), unclear.code(), unclear.getMessage());
-        } catch (Borrowers.NumberTaken taken) {
-            throw Refusals.changedMeanwhile();
-        } catch (ListTooLarge tooLarge) {
-            throw malformed("body", "too_large", tooLarge.getMessage());
-        } catch (IOException disk) {
-            throw new UncheckedIOException(disk);
-        }
-    }
-
-    private static ProblemException malformed(String field, String code, @Nullable String detail) {
-        return new ProblemException(Problem.malformed(field, code, Objects.requireNonNullElse(detail, code)));
     }
 }

@@ -27,7 +27,6 @@ final class InventoryCells {
     private static final int LONGEST_DETAILS = 2_000;
     private static final int LONGEST_FILE_NAME = 200;
 
-    private static final Pattern TOTAL = Pattern.compile("(?i)(?:(?:grand |sub)?totals?|合 ?计|总 ?计|小计|合計)[:：]?");
     private static final Pattern HIDDEN = Pattern.compile("(?is)<(script|style)\\b.*?(?:</\\1>|$)|<!--.*?(?:-->|$)");
     private static final Pattern BREAKS = Pattern.compile("(?i)<(?:br|/p|/li|/div|/h[1-6]|/tr)\\b[^<>]*>");
     private static final Pattern TAGS = Pattern.compile("</?[A-Za-z][^<>]*>");
@@ -46,9 +45,6 @@ final class InventoryCells {
     /// Returns the reason for skipping a row that names no room or tool.
     static Optional<String> findFlaw(TableRow row) {
         String name = ListFile.cell(row, "name");
-        if (TOTAL.matcher(name).matches() || TOTAL.matcher(row.cell(0)).matches()) {
-            return Optional.of("note");
-        }
         if (name.codePoints().noneMatch(Character::isLetterOrDigit)) {
             return Optional.of("name_missing");
         }

@@ -73,6 +73,27 @@ final class ListedPrices {
                         && ListFile.cell(row, field).chars().anyMatch(Character::isDigit));
     }
 
+    /// Whether the row has a weekend price, although only prices per hour or day can differ by weekday.
+    boolean hasUnusableWeekendPrice(TableRow row) {
+        return (per.equals("booking") || per.equals("deposit"))
+                && amount(row, "weekendPrice")
+                        .filter(weekend -> !weekend.equals(amount(row, "price").orElse(0L)))
+                        .isPresent();
+    }
+
+    /// Returns what a resource's rows charge, by field. A price's meaning is part of its value.
+    Map<String, String> values(List<TableRow> rows) {
+        Map<String, String> values = new HashMap<>();
+        for (String field : chargedFields()) {
+            price(rows, field)
+                    .ifPresent(price -> values.put(
+                            field,
+                            BigDecimal.valueOf(price.amount(), city.currencyDigits())
+                                    + (field.equals("deposit") ? "" : "/" + per)));
+        }
+        return values;
+    }
+
     /// Returns the amounts that a row charges, in minor units, by the name of the price.
     Map<String, String> preview(TableRow row) {
         Map<String, String> amounts = new HashMap<>();

@@ -18,6 +18,7 @@ import io.yike.kit.wire.WireValues;
 import io.yike.tables.Columns;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -79,17 +81,24 @@ class RoomList implements ListKind {
     }
 
     @Override
-    public ImportCounts save(Facility facility, ListFile file) throws IOException {
+    public ImportCounts save(Facility facility, ListFile file, EarlierImports earlier) throws IOException {
         ListedPrices prices = ListedPrices.ask(file, city, "hour", "booking", "day", "deposit", "none");
         boolean withDetails = InventoryCells.publishesDetails(file);
         waitingListOffers.lockForOffers(facility.id());
         Map<String, Resource> rooms = new HashMap<>();
-        resources.list(facility.id()).stream()
+        Map<String, Resource> byId = resources.list(facility.id()).stream()
                 .filter(room -> room.kind() == Kind.ROOM)
+                .collect(Collectors.toMap(
+                        room -> room.id().toString(), room -> room, (first, _) -> first, LinkedHashMap::new));
+        byId.values()
                 .forEach(room -> rooms.merge(
                         InventoryCells.key(room.profile().name()),
                         room,
                         (first, other) -> first.retired() ? other : first));
+        for (TableRow row : file.rows()) {
+            // The keeper may have renamed the room.
+            earlier.find(key(row, "name")).map(byId::get).ifPresent(room -> rooms.putIfAbsent(key(row, "name"), room));
+        }
         Set<UUID> checkedHalls = new HashSet<>();
         int added = 0;
         int changed = 0;
@@ -101,8 +110,21 @@ class RoomList implements ListKind {
                 file.skip(row, "parent_unknown");
                 continue;
             }
-            UUID parentId = hall != null ? hall.id() : room == null ? null : room.parentId();
-            Profile profile = profile(room, row, prices, withDetails);
+            ListedResource listed = ListedResource.of(List.of(row), prices, withDetails);
+            TableRow stated = room == null
+                    ? row
+                    : listed.changesTo(
+                                    room,
+                                    earlier,
+                                    rows -> rows.getFirst().fields().containsKey("partOf")
+                                            ? hall != null && !hall.id().equals(room.parentId())
+                                            : !profile(room, rows.getFirst(), prices, withDetails)
+                                                    .equals(room.profile()))
+                            .getFirst();
+            UUID parentId = hall != null && stated.fields().containsKey("partOf")
+                    ? hall.id()
+                    : room == null ? null : room.parentId();
+            Profile profile = profile(room, stated, prices, withDetails);
             Optional<ParentRefusal> refusal = Optional.empty();
             if (room == null) {
                 switch (manageResources.create(facility, Kind.ROOM, parentId, profile, checkedHalls)) {
@@ -124,8 +146,15 @@ class RoomList implements ListKind {
                     changed++;
                 }
             }
-            refusal.ifPresentOrElse(
-                    why -> file.skip(row, WireValues.wireValue(why)), () -> file.used(row, () -> preview(row, prices)));
+            if (refusal.isPresent()) {
+                file.skip(row, WireValues.wireValue(refusal.get()));
+            } else {
+                earlier.remember(
+                        key(row, "name"),
+                        Objects.requireNonNull(rooms.get(key(row, "name"))).id(),
+                        listed.values());
+                file.used(row, () -> preview(row, prices));
+            }
         }
         return new ImportCounts(added, changed, unchanged, null);
     }
@@ -148,6 +177,8 @@ class RoomList implements ListKind {
                 file.skip(row, flaw.get());
             } else if (prices.isUnreadable(row)) {
                 file.skip(row, "price_invalid");
+            } else if (prices.hasUnusableWeekendPrice(row)) {
+                file.skip(row, "weekend_price_unusable");
             } else if (rows.putIfAbsent(key(row, "name"), row) != null) {
                 file.skip(row, "room_twice");
             }

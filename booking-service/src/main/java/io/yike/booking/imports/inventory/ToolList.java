@@ -20,6 +20,7 @@ import io.yike.kit.id.Ids;
 import io.yike.tables.Columns;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,6 +32,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -89,7 +92,7 @@ class ToolList implements ListKind {
     }
 
     @Override
-    public ImportCounts save(Facility facility, ListFile file) throws IOException {
+    public ImportCounts save(Facility facility, ListFile file, EarlierImports earlier) throws IOException {
         UnitStatus ofUnknownWords = UnitStatus.askAboutUnknownWords(file);
         ListedPrices prices = ListedPrices.ask(file, city, "none", "booking", "day", "hour", "deposit");
         boolean withDetails = InventoryCells.publishesDetails(file);
@@ -107,6 +110,18 @@ class ToolList implements ListKind {
                     .categories()
                     .forEach(each -> spellings.putIfAbsent(InventoryCells.key(each), each));
             byName.merge(name, resource, (first, other) -> first.retired() ? other : first);
+        }
+        Map<String, Resource> byId =
+                existing.stream().collect(Collectors.toMap(tool -> tool.id().toString(), tool -> tool));
+        for (TableRow row : file.rows()) {
+            String name = InventoryCells.key(ListFile.cell(row, "name"));
+            Resource renamed = byName.containsKey(name)
+                    ? null
+                    : earlier.find(name).map(byId::get).orElse(null);
+            if (renamed != null) {
+                byName.put(name, renamed);
+                renamed.units().forEach(unit -> toolByLabel.put(InventoryCells.key(unit.code()), name));
+            }
         }
         Map<String, List<ToolRow>> tools = new LinkedHashMap<>();
         Set<String> listedLabels = new HashSet<>();
@@ -128,16 +143,24 @@ class ToolList implements ListKind {
         int unitsAdded = 0;
         for (Map.Entry<String, List<ToolRow>> listed : tools.entrySet()) {
             List<ToolRow> rows = listed.getValue();
-            List<TableRow> cells = rows.stream().map(ToolRow::row).toList();
+            List<TableRow> cells = rows.stream().map(ToolList::withCategories).toList();
             Resource tool = byName.get(listed.getKey());
             Profile before = tool == null
                     ? Profile.named(rows.getFirst().name(), ListedRules.OF_NEW_TOOL.withLoan(facility.loanDefaults()))
                     : tool.profile();
-            Profile after = before.with(
+            Function<List<TableRow>, Profile> edited = stated -> before.with(
                     InventoryCells.describe(
-                            before.description(), cells, categories(before, rows, spellings), withDetails),
-                    ListedRules.withLoanTerms(before.rules(), cells),
-                    prices.apply(before.pricing(), cells));
+                            before.description(), stated, categories(before, stated, spellings), withDetails),
+                    ListedRules.withLoanTerms(before.rules(), stated),
+                    prices.apply(before.pricing(), stated));
+            ListedResource values = ListedResource.of(cells, prices, withDetails);
+            Profile after = edited.apply(
+                    tool == null
+                            ? cells
+                            : values.changesTo(
+                                    tool,
+                                    earlier,
+                                    stated -> !edited.apply(stated).equals(before)));
             List<NewUnit> units =
                     newUnits(rows, tool == null ? List.of() : tool.units(), toolByLabel.keySet(), freeNumbers);
             added += tool == null ? 1 : 0;
@@ -146,21 +169,25 @@ class ToolList implements ListKind {
             if (file.isDryRun()) {
                 continue;
             }
-            if (tool == null) {
-                create(facility, after, units);
-            } else {
-                update(tool, after, units);
-            }
+            UUID id = tool == null ? create(facility, after, units) : update(tool, after, units);
+            earlier.remember(listed.getKey(), id, values.values());
         }
         return new ImportCounts(added, changed, tools.size() - added - changed, unitsAdded);
     }
 
+    /// Returns the row with its categories in their cell, also if a section or a sheet has named them.
+    private static TableRow withCategories(ToolRow tool) {
+        Map<String, String> fields = new HashMap<>(tool.row().fields());
+        fields.put("categories", String.join(",", tool.categories()));
+        return new TableRow(tool.row().line(), tool.row().cells(), fields, null);
+    }
+
     /// Adds the rows' categories to the tool's, as the facility already spells them.
-    private static List<String> categories(Profile tool, List<ToolRow> rows, Map<String, String> spellings) {
+    private static List<String> categories(Profile tool, List<TableRow> rows, Map<String, String> spellings) {
         return Stream.concat(
                         tool.description().categories().stream(),
                         rows.stream()
-                                .flatMap(row -> row.categories().stream())
+                                .flatMap(row -> ToolRows.split(ListFile.cell(row, "categories")).stream())
                                 .map(category ->
                                         spellings.computeIfAbsent(InventoryCells.key(category), _ -> category)))
                 .distinct()
@@ -193,14 +220,15 @@ class ToolList implements ListKind {
         return units;
     }
 
-    private void create(Facility facility, Profile profile, List<NewUnit> units) {
+    private UUID create(Facility facility, Profile profile, List<NewUnit> units) {
         if (!(manageResources.create(facility, Kind.ITEMS, null, profile) instanceof Created(Resource tool))) {
             throw new IllegalStateException("Only a part of a room can be refused");
         }
         unitsOf(tool, units).forEach(unit -> requireSaved(resources.addUnit(unit)));
+        return tool.id();
     }
 
-    private void update(Resource tool, Profile profile, List<NewUnit> units) {
+    private UUID update(Resource tool, Profile profile, List<NewUnit> units) {
         if (!profile.equals(tool.profile())) {
             requireSaved(
                     manageResources.edit(tool, null, profile, tool.retired(), 0).isPresent());
@@ -208,6 +236,7 @@ class ToolList implements ListKind {
         if (!units.isEmpty()) {
             requireSaved(manageUnits.addAll(tool, unitsOf(tool, units)));
         }
+        return tool.id();
     }
 
     private List<Unit> unitsOf(Resource tool, List<NewUnit> units) {

@@ -6,7 +6,8 @@ import io.yike.tables.Figure;
 import io.yike.tables.Heading;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.ListTooLarge;
+import io.yike.tables.lists.ListLayout;
+import io.yike.tables.lists.UnclearList;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,7 +53,7 @@ final class ToolRows {
         this.toolByLabel = toolByLabel;
     }
 
-    List<ToolRow> read() throws ListTooLarge {
+    List<ToolRow> read() throws UnclearList {
         boolean hasSections = hasSections();
         List<ToolRow> read = new ArrayList<>();
         String section = "";
@@ -70,8 +71,8 @@ final class ToolRows {
                 continue;
             }
             units += tool.quantity();
-            if (units > ListTooLarge.LIMIT) {
-                throw new ListTooLarge("units");
+            if (units > ListLayout.LIMIT) {
+                throw UnclearList.tooLarge(ListLayout.LIMIT, "units");
             }
             tool.labels().forEach(label -> listedLabels.add(InventoryCells.key(label)));
             read.add(tool);
@@ -128,7 +129,7 @@ final class ToolRows {
                         .toList();
     }
 
-    private static List<String> split(String cell) {
+    static List<String> split(String cell) {
         return SEPARATORS
                 .splitAsStream(cell)
                 .map(String::strip)

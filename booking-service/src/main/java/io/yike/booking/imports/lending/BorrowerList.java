@@ -11,8 +11,11 @@ import io.yike.facts.CityFacts;
 import io.yike.tables.Columns;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.UnusableRow;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,18 +27,19 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Imports borrowers with their phone numbers, member numbers and groups. It stores no other column, and looks no
-/// number
-/// up among accounts.
+/// number up among accounts.
 @Component
 class BorrowerList implements ListKind {
 
     private static final Pattern BETWEEN_GROUPS = Pattern.compile("[,;|、，；\\p{Cntrl}]");
     private static final int LONGEST_GROUP = 40;
     private static final int MAX_GROUPS = 20;
+
+    /// Each group counts as a field of its own, so that a new one does not restore a withdrawn one.
+    private static final String GROUP = "group ";
 
     /// The groups that the web apps translate, by their names there.
     private static final Map<String, String> STANDARD_GROUPS = Map.of(
@@ -79,7 +83,7 @@ class BorrowerList implements ListKind {
     }
 
     @Override
-    public ImportCounts save(Facility facility, ListFile file) {
+    public ImportCounts save(Facility facility, ListFile file, EarlierImports earlier) throws IOException {
         ListedPeople people = new ListedPeople(borrowers.lockAll(facility.id()), city.phoneNumbers());
         Map<String, String> groupNames = new HashMap<>(STANDARD_GROUPS);
         resources.list(facility.id()).stream()
@@ -91,15 +95,36 @@ class BorrowerList implements ListKind {
         for (TableRow row : file.rows()) {
             try {
                 Borrower.Details person = read(people, row);
-                Borrower known = people.find(person).orElse(null);
+                String key = ListedPeople.key(person);
+                Borrower known = earlier.find(key)
+                        .flatMap(people::findById)
+                        .or(() -> people.find(person))
+                        .orElse(null);
+                if (known == null && earlier.had(key)) {
+                    throw new UnusableRow("removed_since");
+                }
                 if (known != null && listed.contains(known.residentId())) {
                     throw new UnusableRow("member_twice");
                 }
-                List<String> groups = groups(row, known, groupNames);
+                List<String> listedGroups = groups(row, groupNames);
+                Map<String, String> values = ListedPeople.preview(person);
+                listedGroups.forEach(group -> values.put(GROUP + group, group));
+                Set<String> changes = known == null
+                        ? values.keySet()
+                        : earlier.changes(
+                                known.residentId(), person.name(), values, field -> differs(known, person, field));
+                List<String> groups = Stream.concat(
+                                known == null ? Stream.<String>empty() : known.groups().stream(),
+                                listedGroups.stream().filter(group -> changes.contains(GROUP + group)))
+                        .toList();
+                if (groups.size() > MAX_GROUPS) {
+                    throw new UnusableRow("groups_invalid");
+                }
                 Borrower saved = known == null
                         ? borrowers.newBorrower(
                                 facility.id(), person, groups.stream().sorted().toList())
-                        : update(known, person);
+                        : update(known, edited(known, person, changes));
+                earlier.remember(key, saved.residentId(), values);
                 boolean hasNewGroups = groups.size() > saved.groups().size();
                 if (hasNewGroups) {
                     facilities.setGroups(facility.id(), saved.residentId(), Set.copyOf(groups));
@@ -110,7 +135,7 @@ class BorrowerList implements ListKind {
                 changed += known != null && (hasNewGroups || !saved.equals(known)) ? 1 : 0;
                 people.remember(saved);
                 listed.add(saved.residentId());
-                file.used(row, () -> preview(person, groups));
+                file.used(row, () -> preview(saved.details(), groups));
             } catch (UnusableRow unusable) {
                 file.skip(row, unusable.reason());
             }
@@ -119,7 +144,7 @@ class BorrowerList implements ListKind {
         return new ImportCounts(added.size(), changed, listed.size() - added.size() - changed, null);
     }
 
-    private static Borrower.Details read(ListedPeople people, TableRow row) throws UnusableRow {
+    private static Borrower.Details read(ListedPeople people, TableRow row) {
         Borrower.Details person = people.read(row);
         if (person.name().isEmpty()) {
             throw new UnusableRow("name_missing");
@@ -130,28 +155,34 @@ class BorrowerList implements ListKind {
         return person;
     }
 
-    /// Fills in the numbers. A linked record keeps the phone number with which it was linked.
-    private Borrower update(Borrower known, Borrower.Details person) {
-        Borrower.Details before = known.details();
-        Borrower.Details after = new Borrower.Details(
-                before.name(),
-                person.phone() == null || known.isLinked() ? before.phone() : person.phone(),
-                before.number() == null ? person.number() : before.number());
-        return after.equals(before) ? known : borrowers.edit(known, after);
+    private static boolean differs(Borrower known, Borrower.Details person, String field) {
+        return field.startsWith(GROUP)
+                ? !known.groups().contains(field.substring(GROUP.length()))
+                : !edited(known, person, Set.of(field)).equals(known.details());
     }
 
-    /// Returns the borrower's groups with those of the row.
+    /// Fills in the numbers. A linked record keeps the phone number with which it was linked.
+    private static Borrower.Details edited(Borrower known, Borrower.Details person, Set<String> fields) {
+        Borrower.Details before = known.details();
+        return new Borrower.Details(
+                before.name(),
+                fields.contains("phone") && !known.isLinked() ? person.phone() : before.phone(),
+                fields.contains("reference") && before.number() == null ? person.number() : before.number());
+    }
+
+    private Borrower update(Borrower known, Borrower.Details after) {
+        return after.equals(known.details()) ? known : borrowers.edit(known, after);
+    }
+
+    /// Returns the row's groups.
     ///
     /// @param names the spelling of each group so far, by its name in lower case
-    private static List<String> groups(TableRow row, @Nullable Borrower known, Map<String, String> names)
-            throws UnusableRow {
-        List<String> groups = Stream.concat(
-                        known == null ? Stream.<String>empty() : known.groups().stream(),
-                        BETWEEN_GROUPS
-                                .splitAsStream(Objects.toString(PersonCells.value(row, "groups"), ""))
-                                .map(String::strip)
-                                .filter(name -> !name.isEmpty())
-                                .map(name -> names.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> name)))
+    private static List<String> groups(TableRow row, Map<String, String> names) {
+        List<String> groups = BETWEEN_GROUPS
+                .splitAsStream(Objects.toString(PersonCells.value(row, "groups"), ""))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(name -> names.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> name))
                 .distinct()
                 .toList();
         if (groups.size() > MAX_GROUPS || groups.stream().anyMatch(group -> group.length() > LONGEST_GROUP)) {

@@ -3,9 +3,8 @@ package io.yike.booking.imports.lending;
 import io.yike.booking.facilities.domain.Borrower;
 import io.yike.facts.PhoneNumbers;
 import io.yike.tables.TableRow;
-import io.yike.tables.lists.Hint;
-import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.UnusableRow;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,6 @@ final class ListedPeople {
 
     private static final int LONGEST_NAME = 120;
     private static final int LONGEST_NUMBER = 64;
-    private static final Pattern TOTAL = Pattern.compile("(?i)([合总小共] *计|(sub|grand )?total)([:： ].*)?");
 
     private final PhoneNumbers phones;
     private final Map<String, Borrower> byNumber = new HashMap<>();
@@ -76,15 +73,8 @@ final class ListedPeople {
     }
 
     /// Returns a row's person, whose name may be empty. A cell that is no phone number is left out.
-    Borrower.Details read(TableRow row) throws UnusableRow {
-        String name = name(row);
-        if (TOTAL.matcher(row.cells().stream()
-                        .filter(cell -> !cell.isEmpty())
-                        .findFirst()
-                        .orElse(""))
-                .matches()) {
-            throw new UnusableRow("note");
-        }
+    Borrower.Details read(TableRow row) {
+        String name = PersonCells.name(row);
         String cell = PersonCells.value(row, "reference");
         String number =
                 cell == null ? null : PersonCells.repairCode(cell).orElseThrow(() -> new UnusableRow("code_mangled"));
@@ -94,26 +84,24 @@ final class ListedPeople {
         return new Borrower.Details(
                 name,
                 Optional.ofNullable(PersonCells.value(row, "phone"))
-                        .flatMap(PersonCells::repairCode)
-                        .flatMap(phones::toE164)
+                        .flatMap(phone -> PersonCells.phone(phone, phones::toE164))
                         .orElse(null),
                 number);
     }
 
-    private static String name(TableRow row) {
-        String last = ListFile.cell(row, "lastName");
-        String first = ListFile.cell(row, "firstName");
-        String whole = ListFile.cell(row, "name");
-        // Beside a last name, "Name" is the first name.
-        String given = first.isEmpty() ? whole : first;
-        String name = last.isEmpty() || whole.contains(last)
-                ? whole.isEmpty() ? first : whole
-                : Hint.isWrittenWithoutSpaces(last) ? last + given : given + " " + last;
-        return name.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+    /// Returns the text by which the next file's row is recognised as this person's.
+    static String key(Borrower.Details person) {
+        return Borrower.comparable(person.name())
+                + ' '
+                + Objects.toString(person.number(), String.valueOf(person.phone()));
+    }
+
+    Optional<Borrower> findById(String residentId) {
+        return Optional.ofNullable(byId.get(UUID.fromString(residentId)));
     }
 
     /// Finds the borrower with the member number, or else the one with this name and phone and no other number.
-    Optional<Borrower> find(Borrower.Details person) throws UnusableRow {
+    Optional<Borrower> find(Borrower.Details person) {
         String number = person.number();
         Borrower numbered = number == null ? null : byNumber.get(number.toLowerCase(Locale.ROOT));
         if (numbered != null) {
@@ -127,7 +115,7 @@ final class ListedPeople {
     }
 
     /// Finds the one borrower with this name, for a row without a phone number.
-    Optional<Borrower> findByName(Borrower.Details person) throws UnusableRow {
+    Optional<Borrower> findByName(Borrower.Details person) {
         return person.phone() == null ? only(Namesakes.of(person, false, person.number() != null)) : Optional.empty();
     }
 
@@ -141,7 +129,7 @@ final class ListedPeople {
                 || words.apply(name).equals(words.apply(borrower.details().name()));
     }
 
-    private Optional<Borrower> only(Namesakes key) throws UnusableRow {
+    private Optional<Borrower> only(Namesakes key) {
         Set<UUID> found = idsOf(key);
         if (found.size() > 1) {
             throw new UnusableRow("member_unclear");

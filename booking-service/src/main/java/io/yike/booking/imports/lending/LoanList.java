@@ -21,8 +21,10 @@ import io.yike.kit.time.Span;
 import io.yike.tables.Columns;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.lists.YesOrNo;
 import java.io.IOException;
 import java.time.Clock;
@@ -96,7 +98,7 @@ class LoanList implements ListKind {
     }
 
     @Override
-    public ImportCounts save(Facility facility, ListFile file) throws IOException {
+    public ImportCounts save(Facility facility, ListFile file, EarlierImports earlier) throws IOException {
         ListedDates dates = ListedDates.ask(file, "start", "due", "returned");
         ListedPeople people = new ListedPeople(borrowers.lockAll(facility.id()), city.phoneNumbers());
         Map<UUID, Resource> tools = resources.list(facility.id()).stream()
@@ -128,6 +130,15 @@ class LoanList implements ListKind {
                 Optional<Borrower> known = exact.isPresent() ? exact : people.findByName(person);
                 Resource tool = Objects.requireNonNull(tools.get(unit.resourceId()));
                 Optional<Span> running = runningTime(loansByUnit.get(unit.id()), known);
+                String key = String.join(
+                        " ",
+                        unit.id().toString(),
+                        ListedPeople.key(person),
+                        day(row, "start", dates).map(String::valueOf).orElse(""),
+                        day(row, "due", dates).map(String::valueOf).orElse(""));
+                if (running.isEmpty() && earlier.had(key)) {
+                    throw new UnusableRow("loan_returned");
+                }
                 Span span = running.isPresent()
                         ? running.get()
                         : time(facility, tool, unit, everReturned.contains(unit.id()), row, dates);
@@ -144,6 +155,7 @@ class LoanList implements ListKind {
                             new LendAtDesk.Request(borrower, new DeskLoan(unit.id(), span.start(), span.end(), true)));
                 }
                 listed.add(unit.id());
+                earlier.remember(key, unit.id(), Map.of());
                 file.used(
                         row,
                         () -> preview(facility, known.map(Borrower::details).orElse(person), unit, span));
@@ -154,7 +166,7 @@ class LoanList implements ListKind {
         // A dry run lends nothing, because an earlier loan that has passed the checks above is never refused.
         if (!file.isDryRun()) {
             borrowers.addAll(newBorrowers);
-            if (!lendAtDesk.lend(facility, added, file.actor()).stream()
+            if (!lendAtDesk.lend(facility, added, file.upload().actor()).stream()
                     .allMatch(LendAtDesk.Lending.Lent.class::isInstance)) {
                 throw Refusals.changedMeanwhile();
             }
@@ -174,7 +186,7 @@ class LoanList implements ListKind {
     }
 
     /// Case matters only if two labels differ in nothing else.
-    private static Unit unit(TableRow row, Map<String, List<Unit>> unitsByLabel) throws UnusableRow {
+    private static Unit unit(TableRow row, Map<String, List<Unit>> unitsByLabel) {
         String cell = ListFile.cell(row, "label");
         String label = unitsByLabel.containsKey(cell.toLowerCase(Locale.ROOT))
                 ? cell
@@ -197,8 +209,7 @@ class LoanList implements ListKind {
     }
 
     /// Returns the time for which this borrower has the unit already.
-    private static Optional<Span> runningTime(@Nullable Booking ofUnit, Optional<Borrower> borrower)
-            throws UnusableRow {
+    private static Optional<Span> runningTime(@Nullable Booking ofUnit, Optional<Borrower> borrower) {
         Optional<Booking> loan = Optional.ofNullable(ofUnit);
         if (loan.isPresent() && !borrower.map(Borrower::residentId).equals(loan.map(Booking::residentId))) {
             throw new UnusableRow("unit_is_out");
@@ -208,8 +219,7 @@ class LoanList implements ListKind {
 
     /// A loan without a first day counts from today, or from its due day if that has passed.
     private Span time(
-            Facility facility, Resource tool, Unit unit, boolean wasEverReturned, TableRow row, ListedDates dates)
-            throws UnusableRow {
+            Facility facility, Resource tool, Unit unit, boolean wasEverReturned, TableRow row, ListedDates dates) {
         if (tool.retired() || unit.retired() || unit.condition() == Condition.DAMAGED) {
             throw new UnusableRow("unit_out_of_service");
         }
@@ -225,7 +235,7 @@ class LoanList implements ListKind {
                         true)
                 .time(tool.profile().rules(), calendar, now)
                 .orElseThrow(() -> new UnusableRow("loan_dates_invalid"));
-        // An old file must not lend again what has come back since.
+        // The loan may have been entered at the desk, and have come back since.
         if (wasEverReturned
                 && claims.wasReturnedFrom(
                         unit.id(), first.isPresent() ? span.start() : null, due.isPresent() ? span.end() : null)) {
@@ -234,7 +244,7 @@ class LoanList implements ListKind {
         return span;
     }
 
-    private static Optional<LocalDate> day(TableRow row, String field, ListedDates dates) throws UnusableRow {
+    private static Optional<LocalDate> day(TableRow row, String field, ListedDates dates) {
         String cell = PersonCells.value(row, field);
         return cell == null
                 ? Optional.empty()

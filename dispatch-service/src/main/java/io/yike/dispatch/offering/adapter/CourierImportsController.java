@@ -1,6 +1,5 @@
 package io.yike.dispatch.offering.adapter;
 
-import io.yike.contracts.common.model.TableReadingJson;
 import io.yike.contracts.dispatch.api.CourierImportsApi;
 import io.yike.contracts.dispatch.model.CourierImportJson;
 import io.yike.contracts.dispatch.model.CourierImportQuestionJson;
@@ -16,14 +15,10 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.WireValues;
 import io.yike.tables.ReadOptions;
-import io.yike.tables.UnreadableTable;
-import io.yike.tables.lists.FileQuestions;
-import io.yike.tables.lists.UnclearList;
-import io.yike.tables.lists.WholeList;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.ListReader.Upload;
+import io.yike.tables.wire.TableReadings;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -38,6 +33,7 @@ class CourierImportsController implements CourierImportsApi {
 
     private static final LongComputation LISTS = new LongComputation("courier-import");
 
+    private final ListImports lists;
     private final ImportCouriers importCouriers;
     private final KnownFleets knownFleets;
     private final CityFacts city;
@@ -45,11 +41,13 @@ class CourierImportsController implements CourierImportsApi {
     private final JsonMapper json;
 
     CourierImportsController(
+            ListImports lists,
             ImportCouriers importCouriers,
             KnownFleets knownFleets,
             CityFacts city,
             CurrentCaller currentCaller,
             JsonMapper json) {
+        this.lists = lists;
         this.importCouriers = importCouriers;
         this.knownFleets = knownFleets;
         this.city = city;
@@ -65,7 +63,10 @@ class CourierImportsController implements CourierImportsApi {
             @Nullable String columns,
             @Nullable String decimalMark,
             @Nullable String encoding,
-            @Nullable String sheet) {
+            @Nullable String sheet,
+            @Nullable String existing,
+            @Nullable String newPhone,
+            @Nullable String otherVehicle) {
         Caller caller = currentCaller.get();
         caller.require(Role.FLEET, Role.OPERATOR);
         UUID fleet = CouriersController.fleetFor(caller, fleetId);
@@ -73,11 +74,12 @@ class CourierImportsController implements CourierImportsApi {
             knownFleets.require(fleet);
         }
         CourierList reader = new CourierList(city.phoneNumbers());
-        FileQuestions questions = new FileQuestions(sheet == null ? Map.of() : Map.of("sheet", sheet), trial);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        return ResponseEntity.ok(LISTS.run(() -> {
-            WholeList list = read(body, reader, options, questions);
-            List<Imported> rows = importCouriers.run(fleet, list, reader, trial);
+        Map<String, String> answers = Upload.answers(
+                "sheet", sheet, "existing", existing, "newPhone", newPhone, "otherVehicle", otherVehicle);
+        var upload = new Upload(ListImports.explaining(body::getFilePath), options, answers, trial, caller.subject());
+        return ResponseEntity.ok(LISTS.run(() -> lists.run(reader, "couriers " + fleet, upload, (file, earlier) -> {
+            List<Imported> rows = importCouriers.run(fleet, reader, file, earlier);
             if (!trial && rows.isEmpty()) {
                 throw new ProblemException(
                         Problem.unprocessable("nothing_imported", "No row of the file was imported"));
@@ -87,25 +89,9 @@ class CourierImportsController implements CourierImportsApi {
                     count(rows, RowEffect.CHANGED),
                     count(rows, RowEffect.UNCHANGED),
                     rows.stream().map(CourierImportsController::wire).toList(),
-                    List.of(json.convertValue(questions.list(), CourierImportQuestionJson[].class)),
-                    json.convertValue(list.table().reading(), TableReadingJson.class));
-        }));
-    }
-
-    private static WholeList read(Resource body, CourierList reader, ReadOptions options, FileQuestions questions) {
-        try {
-            WholeList list = WholeList.read(body.getFilePath(), reader.kind(), options, questions);
-            list.require(options, "No column has the couriers' names", "name", "lastName");
-            return list;
-        } catch (UnreadableTable unreadable) {
-            throw new ProblemException(
-                    Problem.malformed("body", WireValues.wireValue(unreadable.kind()), unreadable.explanation()));
-        } catch (UnclearList unclear) {
-            throw new ProblemException(
-                    Problem.malformed(unclear.field(), unclear.code(), String.valueOf(unclear.getMessage())));
-        } catch (IOException disk) {
-            throw new UncheckedIOException(disk);
-        }
+                    List.of(json.convertValue(file.questions().list(), CourierImportQuestionJson[].class)),
+                    TableReadings.json(file.table().reading()));
+        })));
     }
 
     private static int count(List<Imported> rows, RowEffect effect) {

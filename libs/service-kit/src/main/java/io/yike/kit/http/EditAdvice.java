@@ -44,9 +44,8 @@ import tools.jackson.databind.node.MissingNode;
 /// Prepares the JSON body of every `PUT`: it removes the [ReadOnlyFields], and adds the [OmittedFields].
 ///
 /// The resource is what `GET` returns to this caller at the same path. An item of a list, whose path ends in its id,
-/// may
-/// have no `GET` of its own; its type is then what the `PUT` returns. Any other `PUT` changes one aspect of a resource,
-/// and ignores nothing.
+/// may have no `GET` of its own; its type is then what the `PUT` returns. Any other `PUT` changes one aspect of a
+/// resource, and ignores nothing.
 @ControllerAdvice
 final class EditAdvice extends RequestBodyAdviceAdapter {
 

@@ -48,6 +48,17 @@ public final class FileQuestions {
         return answer;
     }
 
+    /// Asks a question that a real import must answer, and returns the answer. A dry run assumes the first option.
+    /// A parameter is asked for once, however many rows raise its question.
+    public String ask(String parameter, String reason, List<Option> options) throws UnclearList {
+        if (asked.stream().anyMatch(question -> question.parameter().equals(parameter))) {
+            return answers.getOrDefault(parameter, options.getFirst().value());
+        }
+        String answer = choose(parameter, options);
+        requireAnswer(parameter, "required", reason);
+        return answer;
+    }
+
     /// Refuses the file if the last question has no answer.
     public void requireAnswer(String field, String code, String reason) throws UnclearList {
         if (asked.getLast().answer() == null && !mayStayOpen) {

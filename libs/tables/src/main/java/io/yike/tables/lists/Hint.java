@@ -2,6 +2,7 @@ package io.yike.tables.lists;
 
 import io.yike.tables.Cells;
 import java.text.Normalizer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,6 +54,25 @@ public final class Hint {
     public static boolean anyIn(String text, Hint... hints) {
         String words = wordsOf(text);
         return Stream.of(hints).anyMatch(hint -> hint.isAmong(words));
+    }
+
+    /// Whether the text has no words but those of these hints.
+    public static boolean explain(String text, Stream<Hint> hints) {
+        String rest = wordsOf(text);
+        List<String> longestFirst = hints.flatMap(hint -> hint.words.stream())
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+        for (String word : longestFirst) {
+            String core = Pattern.quote(word.strip());
+            rest = rest.replaceAll(
+                    isWrittenWithoutSpaces(word)
+                            ? core
+                            : (word.startsWith(" ") ? "(?<= )" : "\\S*")
+                                    + core
+                                    + (word.endsWith(" ") ? "(?= )" : "\\S*"),
+                    " ");
+        }
+        return rest.isBlank();
     }
 
     /// Prepares a text for [#isAmong].

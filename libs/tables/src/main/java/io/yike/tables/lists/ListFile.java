@@ -5,6 +5,7 @@ import io.yike.tables.Table;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -20,18 +22,20 @@ import java.util.stream.Stream;
 /// @param rows those of the chosen sheets and site
 /// @param content the measured columns of the first chosen sheet
 /// @param sheetNames the name of each sheet by its first row's line; empty unless several sheets are imported
-/// @param actor the subject of the caller who imports
 public record ListFile(
         Table table,
         List<TableRow> rows,
         SheetContent content,
         NavigableMap<Long, String> sheetNames,
         FileQuestions questions,
-        boolean isDryRun,
-        String actor) {
+        ListReader.Upload upload) {
 
     private static final int EXAMPLES = 3;
     private static final int LONGEST_EXAMPLE = 80;
+
+    public boolean isDryRun() {
+        return upload.isDryRun();
+    }
 
     /// Returns a field's cell; empty if it is blank, or holds a placeholder such as `#N/A`.
     public static String cell(TableRow row, String field) {
@@ -49,11 +53,23 @@ public record ListFile(
                 .toList();
     }
 
-    /// Asks a question that a real import must answer, and returns the answer. A dry run assumes the first option.
+    /// See [FileQuestions#ask].
     public String ask(String parameter, String reason, List<Option> options) throws UnclearList {
-        String answer = questions.choose(parameter, options);
-        questions.requireAnswer(parameter, "required", reason);
-        return answer;
+        return questions.ask(parameter, reason, options);
+    }
+
+    /// Returns a row with only these fields, so that the others change nothing.
+    public static TableRow only(TableRow row, Predicate<String> isKept) {
+        Map<String, String> fields = new HashMap<>(row.fields());
+        fields.keySet().removeIf(isKept.negate());
+        return new TableRow(row.line(), row.cells(), fields, row.flaw(), row.exact());
+    }
+
+    /// Refuses the list unless a column has one of these fields, or the user is assigning the columns.
+    public void require(String message, String... anyField) throws UnclearList {
+        if (!upload.options().assignsColumns() && Stream.of(anyField).noneMatch(table.heading()::has)) {
+            throw new UnclearList(anyField[0], "column_missing", message);
+        }
     }
 
     public Optional<String> sheetName(TableRow row) {

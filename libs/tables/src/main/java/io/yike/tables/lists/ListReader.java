@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Chooses the sheet, the columns and the site of an uploaded list, and hands its rows to the caller.
 public final class ListReader {
@@ -34,7 +35,21 @@ public final class ListReader {
     /// An uploaded file, and how to read it.
     ///
     /// @param answers by the name of the request's parameter
-    public record Upload(Path path, ReadOptions options, Map<String, String> answers, boolean isDryRun, String actor) {}
+    /// @param actor the subject of the caller who imports
+    public record Upload(Path path, ReadOptions options, Map<String, String> answers, boolean isDryRun, String actor) {
+
+        /// Collects a request's answers.
+        ///
+        /// @param namesAndValues each parameter's name, followed by its value or null
+        public static Map<String, String> answers(@Nullable String... namesAndValues) {
+            Map<String, String> answers = new HashMap<>();
+            for (int i = 0; i < namesAndValues.length; i += 2) {
+                String value = namesAndValues[i + 1];
+                answers.compute(namesAndValues[i], (_, _) -> value);
+            }
+            return answers;
+        }
+    }
 
     /// Uses the rows while the file is open. It reports each with [ListFile#used] or [ListFile#skip].
     @FunctionalInterface
@@ -71,16 +86,11 @@ public final class ListReader {
             Sheet first = sheets.getFirst();
             Heading heading = new Heading(first.content().sample().headings(), first.places())
                     .assigning(upload.options().columns(), kind.fields());
-            try (Table table = file.read(sheets.stream().map(ListReader::number).toList(), heading.places())) {
-                List<TableRow> rows = ofChosenSite(readRows(table, first), table, questions);
-                return use.apply(new ListFile(
-                        table,
-                        rows,
-                        first.content(),
-                        sheetNames(file, sheets),
-                        questions,
-                        upload.isDryRun(),
-                        upload.actor()));
+            try (Table table = file.readWithMergedCells(
+                    sheets.stream().map(ListReader::number).toList(), heading.places())) {
+                List<TableRow> rows = ofChosenSite(readRows(table, first, kind.maxRows()), table, questions);
+                return use.apply(
+                        new ListFile(table, rows, first.content(), sheetNames(file, sheets), questions, upload));
             }
         }
     }
@@ -102,16 +112,18 @@ public final class ListReader {
         return new Sheet(content, places, content.rows().isEmpty() ? 0 : kind.rank(places.keySet()));
     }
 
-    private static List<TableRow> readRows(Table table, Sheet first) throws IOException {
+    private static List<TableRow> readRows(Table table, Sheet first, int maxRows) throws IOException {
         List<TableRow> rows = new ArrayList<>();
         for (TableRow row = table.next(); row != null; row = table.next()) {
             String reason = row.flaw() != null
                     ? "unreadable"
-                    : first.content().templateRows().get(row.line());
+                    : TotalRows.isTotal(row)
+                            ? "note"
+                            : first.content().templateRows().get(row.line());
             if (reason != null) {
                 table.log().skipped(row, reason);
-            } else if (rows.size() == ListTooLarge.LIMIT) {
-                throw new ListTooLarge("rows");
+            } else if (rows.size() == maxRows) {
+                throw UnclearList.tooLarge(maxRows, "rows");
             } else {
                 rows.add(row.held());
             }
@@ -136,8 +148,7 @@ public final class ListReader {
                         site.getKey(),
                         site.getKey(),
                         ListFile.examples(site.getValue().stream(), row -> ListFile.cell(row, "label")))));
-        String site = questions.choose("branch", options);
-        questions.requireAnswer("branch", "required", "The file names several sites");
+        String site = questions.ask("branch", "The file names several sites", options);
         List<TableRow> chosen = new ArrayList<>();
         for (TableRow row : rows) {
             if (site.equals(ALL) || siteOf(row).isEmpty() || siteOf(row).equalsIgnoreCase(site)) {

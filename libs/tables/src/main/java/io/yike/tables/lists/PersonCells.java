@@ -5,9 +5,12 @@ import io.yike.tables.TableRow;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The headings and cells that lists of people share: name, member number and phone number.
@@ -63,6 +66,27 @@ public final class PersonCells {
     /// Whether the cell is a dash or a word such as 无.
     public static boolean saysNone(String cell) {
         return NONE.contains(Normalizer.normalize(cell, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT));
+    }
+
+    /// Returns the person's name from one column, or from those of the first and last name. It may be empty.
+    public static String name(TableRow row) {
+        String whole = Objects.toString(value(row, "name"), "");
+        // Beside a last name, "Name" is the first name.
+        String first = Objects.toString(value(row, "firstName"), whole);
+        String last = Objects.toString(value(row, "lastName"), "");
+        String name = !whole.isEmpty() && whole.contains(last)
+                ? whole
+                : Hint.isWrittenWithoutSpaces(last) ? last + first : first + " " + last;
+        return name.replaceAll("\\s+", " ").strip();
+    }
+
+    /// Reads a cell's phone number, or the first of several.
+    ///
+    /// @param toE164 returns a valid number in international form
+    public static Optional<String> phone(String cell, Function<String, Optional<String>> toE164) {
+        return Stream.of(cell, cell.split("[/;,、；，]| (?:ou|or|或) ", 2)[0].strip())
+                .flatMap(text -> repairCode(text).flatMap(toE164).stream())
+                .findFirst();
     }
 
     /// Repairs a member or phone number that a spreadsheet took for a number; empty if digits are lost.

@@ -3,6 +3,7 @@ package io.yike.tables.places;
 import io.yike.tables.Heading;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.UnclearList;
 import io.yike.travel.Datum;
 import java.text.Normalizer;
 import java.util.List;
@@ -98,6 +99,7 @@ public record DatumChoice(@Nullable Datum datum, boolean isRequested) {
         private final Table table;
         private @Nullable Heading heading;
         private int column = -1;
+        private String lastKnownSystem = "";
         private @Nullable Datum sheetDatum;
 
         public Finder(Table table) {
@@ -114,6 +116,24 @@ public record DatumChoice(@Nullable Datum datum, boolean isRequested) {
             return cell.isEmpty()
                     ? Optional.ofNullable(sheetDatum)
                     : findDatumOrMapName(cell).or(() -> Optional.ofNullable(sheetDatum));
+        }
+
+        /// Refuses a row that names a coordinate system which Yike does not know.
+        public void requireKnownSystem(TableRow row) throws UnclearList {
+            if (!table.heading().equals(heading)) {
+                begin(table.heading());
+            }
+            String named = (column < 0 ? "" : row.cell(column))
+                    + ' '
+                    + row.fields().getOrDefault("place", "")
+                    + ' '
+                    + table.heading().text("latitude")
+                    + ' '
+                    + table.heading().text("place");
+            if (!named.equals(lastKnownSystem)) {
+                Grid.requireKnown(named);
+                lastKnownSystem = named;
+            }
         }
 
         private void begin(Heading next) {
@@ -133,7 +153,9 @@ public record DatumChoice(@Nullable Datum datum, boolean isRequested) {
         }
 
         private static Optional<Datum> findDatumOrMapName(String text) {
-            return findSingleDatum(NAMES, text).or(() -> findSingleDatum(MAP_SERVICE_NAMES, text));
+            return Grid.namesUsualDegrees(text)
+                    ? Optional.of(Datum.WGS84)
+                    : findSingleDatum(NAMES, text).or(() -> findSingleDatum(MAP_SERVICE_NAMES, text));
         }
 
         /// Returns the only datum that the text names; empty if it names none or several, as in "converted

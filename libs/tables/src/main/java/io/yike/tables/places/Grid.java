@@ -1,5 +1,6 @@
 package io.yike.tables.places;
 
+import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.WordFile;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
@@ -25,6 +26,12 @@ final class Grid {
     private static final Pattern CODE = Pattern.compile("(?i)(?:EPSG(?:[:/ ]+(?:0/|[0-9.]+:)?)?|SRID=)([0-9]{4,6})");
     private static final int WEB_MERCATOR = 3857;
 
+    /// WGS 84, and the modern systems of Europe, China, the Americas, Australia, Japan, France, New Zealand, South
+    /// Africa, Sweden, Korea and Taiwan.
+    private static final Set<Integer> USUAL_DEGREES = Set.of(
+            4326, 4979, 4258, 4937, 4490, 4269, 6318, 4617, 4674, 4283, 7844, 4612, 6668, 4171, 4167, 4148, 4619, 4737,
+            3824);
+
     private final int code;
     private final String name;
     private final CoordinateTransform toDegrees;
@@ -40,8 +47,39 @@ final class Grid {
 
     /// Returns the grid whose EPSG code a text names, as in `urn:ogc:def:crs:EPSG::25833`.
     static Optional<Grid> namedIn(String text) {
+        return codeIn(text).map(Grid::usualCode).flatMap(Grid::find);
+    }
+
+    /// Whether a text names degrees that are within two metres of WGS 84.
+    static boolean namesUsualDegrees(String text) {
+        return codeIn(text).filter(USUAL_DEGREES::contains).isPresent();
+    }
+
+    /// Refuses a coordinate system that Yike does not know. Its numbers may fit another one, and lie far off there.
+    static void requireKnown(String text) throws UnclearList {
+        Optional<Integer> code = codeIn(text);
+        if (code.isPresent() && !namesUsualDegrees(text) && namedIn(text).isEmpty()) {
+            throw new UnclearList(
+                    "body",
+                    "grid_unknown",
+                    "The coordinate system EPSG:" + code.get() + " is unknown. Export the list as WGS 84");
+        }
+    }
+
+    private static Optional<Integer> codeIn(String text) {
         Matcher named = CODE.matcher(text);
-        return named.find() ? find(Integer.parseInt(Objects.requireNonNull(named.group(1)))) : Optional.empty();
+        return named.find() ? Optional.of(Integer.valueOf(Objects.requireNonNull(named.group(1)))) : Optional.empty();
+    }
+
+    /// Replaces the codes of UTM on SIRGAS 2000, GDA94 and GDA2020, and the former codes of Web Mercator.
+    private static int usualCode(int code) {
+        if (code >= 31_965 && code <= 31_985) {
+            return code <= 31_976 ? 32_611 + code - 31_965 : 32_717 + code - 31_977;
+        }
+        if ((code >= 28_348 && code <= 28_358) || (code >= 7_846 && code <= 7_859)) {
+            return 32_700 + code % 100;
+        }
+        return Set.of(3_785, 102_100, 900_913).contains(code) ? WEB_MERCATOR : code;
     }
 
     private static Optional<Grid> find(int code) {

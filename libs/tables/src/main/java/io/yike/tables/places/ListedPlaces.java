@@ -108,6 +108,15 @@ public final class ListedPlaces {
         this.file = file;
         this.city = city;
         this.datums = new DatumChoice.Finder(file.table());
+        for (TableRow row : file.rows()) {
+            datums.requireKnownSystem(row);
+        }
+        if (file.table().heading().texts().contains("exceededTransferLimit")) {
+            file.ask(
+                    "partial",
+                    "The server that exported the list has cut it short",
+                    List.of(new Option("import", "", List.of())));
+        }
         this.isProjected = count(row -> metres(row).isPresent() && degrees(row).isEmpty())
                 > count(row -> degrees(row).isPresent());
         List<RawCoordinates> written =
@@ -179,8 +188,7 @@ public final class ListedPlaces {
     }
 
     private Optional<RawCoordinates> metres(TableRow row) {
-        Matcher pair = METRES_PAIR.matcher(
-                RawCoordinates.WKT_PREFIX.matcher(ListFile.cell(row, "place")).replaceFirst(""));
+        Matcher pair = METRES_PAIR.matcher(RawCoordinates.withoutWkt(ListFile.cell(row, "place")));
         boolean isPair = pair.matches();
         Optional<Double> east = number(isPair ? pair.group(1) : ListFile.cell(row, "longitude"));
         Optional<Double> north = number(isPair ? pair.group(2) : ListFile.cell(row, "latitude"));
@@ -228,7 +236,7 @@ public final class ListedPlaces {
         List<Reading> likeliestFirst = possible.keySet().stream()
                 .sorted(Comparator.comparingDouble(each -> city.distanceTo(Objects.requireNonNull(possible.get(each)))))
                 .toList();
-        if (likeliestFirst.size() < 2 || named.isPresent()) {
+        if (likeliestFirst.size() < 2 || (named.isPresent() && known == null)) {
             return possible.isEmpty()
                     ? candidates.getFirst()
                     : possible.keySet().iterator().next();

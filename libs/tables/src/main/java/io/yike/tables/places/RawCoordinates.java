@@ -17,7 +17,9 @@ public record RawCoordinates(double north, double east) {
             Pattern.compile("[()\\[\\]【】:]|东经|北纬|经度|纬度|(?<![A-Z])[EN](?![A-Z])", Pattern.CASE_INSENSITIVE);
 
     /// Matches what precedes a point's coordinates in Well-Known Text, as in `SRID=4326;POINT (8.6 41.1)`.
-    static final Pattern WKT_PREFIX = Pattern.compile("(?i)^(?:SRID=[0-9]+;)?(?:MULTI)?POINT ?");
+    static final Pattern WKT_PREFIX = Pattern.compile("(?i)^(?:SRID=[0-9]+;)?(?:MULTI)?POINT ?(?:ZM?|M)? ?");
+
+    private static final Pattern HEIGHT = Pattern.compile("^(\\(+[-0-9.]+ [-0-9.]+)(?: [-0-9.]+){1,2}\\)");
 
     /// Decimal degrees, the most common notation.
     private static final Pattern DECIMAL = Pattern.compile("[-+]?[0-9]{1,3}\\.[0-9]{1,30}(?:[eE][-+]?[0-9]{1,2})?");
@@ -35,13 +37,19 @@ public record RawCoordinates(double north, double east) {
 
     /// Parses two columns, or one column with both values. Returns empty if a value is missing or both are zero.
     public static Optional<RawCoordinates> read(Map<String, String> fields) {
-        String place = WKT_PREFIX.matcher(fields.getOrDefault("place", "")).replaceFirst("");
+        String place = withoutWkt(fields.getOrDefault("place", ""));
         String[] both = place.isEmpty() ? new String[] {""} : split(plain(place).strip());
         Optional<Double> east = angle(fields.getOrDefault("longitude", both[0]));
         Optional<Double> north = angle(fields.getOrDefault("latitude", both.length > 1 ? both[1] : ""));
         return east.isEmpty() || north.isEmpty() || (east.get() == 0 && north.get() == 0)
                 ? Optional.empty()
                 : Optional.of(new RawCoordinates(north.get(), east.get()));
+    }
+
+    /// Removes the word of Well-Known Text before a point, and the height after it.
+    static String withoutWkt(String cell) {
+        Matcher prefix = WKT_PREFIX.matcher(cell);
+        return prefix.find() ? HEIGHT.matcher(prefix.replaceFirst("")).replaceFirst("$1)") : cell;
     }
 
     private static String[] split(String place) {

@@ -19,16 +19,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ListMemoryTest {
 
-    private static final WholeList.Kind NAMES =
-            new WholeList.Kind(new Columns(Map.of("name", List.of("name"))), _ -> {}, 20_000);
+    private static final ListLayout NAMES = new ListLayout() {
+        @Override
+        public Columns fields() {
+            return new Columns(Map.of("name", List.of("name")));
+        }
+
+        @Override
+        public void chooseColumns(ColumnChoice choice) {}
+    };
 
     @TempDir
     private Path folder;
 
-    private WholeList read(String content, int megabytes) throws IOException {
+    private ListFile read(String content, int megabytes) throws IOException {
         Path file = Files.writeString(folder.resolve("list"), content);
         return new MemoryBudget((long) megabytes << 20, Duration.ZERO)
-                .run(() -> WholeList.read(file, NAMES, ReadOptions.in("PT"), new FileQuestions(Map.of(), true)));
+                .run(() -> ListReader.read(
+                        NAMES, new ListReader.Upload(file, ReadOptions.in("PT"), Map.of(), true, ""), list -> list));
     }
 
     @Test

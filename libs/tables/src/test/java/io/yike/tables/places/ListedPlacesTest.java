@@ -183,4 +183,55 @@ class ListedPlacesTest {
                     .hasMessageContaining("JSON");
         }
     }
+
+    private static String features(String geometry, String otherMembers) {
+        return "{\"features\": [{\"properties\": {\"name\": \"Quay\"}, \"geometry\": " + geometry + "}]" + otherMembers
+                + "}";
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23029, 532800, 4555600", "4230, -8.61, 41.15", "3395, -958460, 5006400"})
+    void refusesADeclaredSystemThatItDoesNotKnow(int code, String x, String y) {
+        String text = features(
+                "{\"coordinates\": [" + x + ", " + y + "]}",
+                ", \"crs\": {\"properties\": {\"name\": \"urn:ogc:def:crs:EPSG::" + code + "\"}}");
+
+        assertThatThrownBy(() -> read(text, PORTO)).hasMessageContaining("EPSG:" + code + " is unknown");
+    }
+
+    @Test
+    void takesCgcs2000ByItsCodeForWgs84() throws IOException {
+        var hangzhou = new ListedPlaces.Surroundings(
+                null, new Coordinate(30.25, 120.16), "CN", ZoneId.of("Asia/Shanghai"), Datum.GCJ02);
+
+        Read read = read("name,lng,lat,crs\nQuay,120.16,30.25,EPSG:4490", hangzhou);
+
+        assertThat(read.questions()).isEmpty();
+        assertThat(read.places()).containsExactly(new Coordinate(30.25, 120.16));
+    }
+
+    @Test
+    void asksForTheOrderOfANamedGridsAxesIfBothFit() throws IOException {
+        Read read = read("name,X (EPSG:2180),Y\nQuay,520000,547000", around(new Coordinate(52.55, 19.7), "PL"));
+
+        assertThat(read.questions()).extracting(ImportQuestion::parameter).containsExactly("coordinates");
+    }
+
+    @Test
+    void readsEachPositionOfAMultiPointAndDropsAHeight() throws IOException {
+        String several = features("{\"type\": \"MultiPoint\", \"coordinates\": [[-8.61, 41.15], [-8.62, 41.16]]}", "");
+
+        assertThat(read(several, PORTO).places()).containsExactly(HARBOUR, new Coordinate(41.16, -8.62));
+        assertThat(read("name,wkt\nQuay,POINT Z (-8.61 41.15 12.5)", PORTO).places())
+                .containsExactly(HARBOUR);
+    }
+
+    @Test
+    void asksAboutAListThatItsServerHasCutShort() throws IOException {
+        String text = features("{\"x\": -8.61, \"y\": 41.15}", ", \"exceededTransferLimit\": true");
+
+        assertThat(read(text, PORTO).questions())
+                .extracting(ImportQuestion::parameter)
+                .containsExactly("partial");
+    }
 }

@@ -13,10 +13,10 @@ import io.yike.order.wire.Wire;
 import io.yike.tables.ReadOptions;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
-import io.yike.tables.UnreadableTable;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.wire.TableReadings;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,22 +50,20 @@ class ImportMembers {
     private record MemberFile(Table table, List<TableRow> rows, List<ListedMember> members, int unreadable) {}
 
     MemberImportJson run(UUID programmeId, Resource body, ReadOptions options, boolean dryRun, boolean removeAbsent) {
-        try (Table table = Table.open(body.getFilePath(), MemberColumns.COLUMNS, options)) {
-            if (!table.heading().has("name") && !options.assignsColumns()) {
-                throw malformed("column_missing", "name");
+        return ListImports.explaining(() -> {
+            try (Table table = Table.open(body.getFilePath(), MemberColumns.COLUMNS, options)) {
+                if (!table.heading().has("name") && !options.assignsColumns()) {
+                    throw malformed("column_missing", "name");
+                }
+                MemberFile file = read(table);
+                Map<String, UUID> accountsByPhone = accounts.byPhone(file.members().stream()
+                        .flatMap(member -> Stream.ofNullable(member.phone()))
+                        .distinct()
+                        .toList());
+                return Objects.requireNonNull(
+                        transaction.execute(_ -> apply(programmeId, file, accountsByPhone, dryRun, removeAbsent)));
             }
-            MemberFile file = read(table);
-            Map<String, UUID> accountsByPhone = accounts.byPhone(file.members().stream()
-                    .flatMap(member -> Stream.ofNullable(member.phone()))
-                    .distinct()
-                    .toList());
-            return Objects.requireNonNull(
-                    transaction.execute(_ -> apply(programmeId, file, accountsByPhone, dryRun, removeAbsent)));
-        } catch (UnreadableTable unreadable) {
-            throw malformed(WireValues.wireValue(unreadable.kind()), unreadable.explanation());
-        } catch (IOException disk) {
-            throw new UncheckedIOException(disk);
-        }
+        });
     }
 
     private MemberFile read(Table table) throws IOException {
@@ -80,7 +78,7 @@ class ImportMembers {
             try {
                 members.add(columns.read(row));
                 rows.add(row.held());
-            } catch (MemberColumns.UnusableRow unusable) {
+            } catch (UnusableRow unusable) {
                 table.log().skipped(row, unusable.reason());
                 unreadable += unusable.reason().equals(MemberColumns.TOTAL_ROW_REASON) ? 0 : 1;
             }

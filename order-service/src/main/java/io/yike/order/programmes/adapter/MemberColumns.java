@@ -9,6 +9,8 @@ import io.yike.tables.Figure;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.TotalRows;
+import io.yike.tables.lists.UnusableRow;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Currency;
@@ -75,7 +77,6 @@ final class MemberColumns {
     private static final int MAX_NAME_LENGTH = 100;
     private static final int MAX_REFERENCE_LENGTH = 64;
     private static final long HIGHEST_SUBSIDY = 100_000_000;
-    private static final Pattern TOTAL = Pattern.compile("(?i)([合总小共] *计|(sub|grand )?total|sum|soma)([:： ].*)?");
     private static final Pattern ID = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final Set<String> YES =
             Set.of("1", "true", "yes", "y", "x", "是", "√", "✓", "优先", "sim", "s", "verdadeiro");
@@ -91,27 +92,13 @@ final class MemberColumns {
         this.table = table;
     }
 
-    /// A row that cannot be imported. The message is the code of the reason.
-    static final class UnusableRow extends Exception {
-
-        private static final long serialVersionUID = 1;
-
-        private UnusableRow(String reason) {
-            super(reason, null, false, false);
-        }
-
-        String reason() {
-            return Objects.requireNonNull(getMessage());
-        }
-    }
-
-    ListedMember read(TableRow row) throws UnusableRow {
+    ListedMember read(TableRow row) {
         if (row.flaw() != null) {
             throw new UnusableRow("unreadable");
         }
         String leading =
                 row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
-        if (TOTAL.matcher(leading).matches()) {
+        if (TotalRows.isLabel(leading)) {
             throw new UnusableRow(TOTAL_ROW_REASON);
         }
         String name = text(row, "name", MAX_NAME_LENGTH);
@@ -141,7 +128,7 @@ final class MemberColumns {
         return values;
     }
 
-    private static @Nullable String text(TableRow row, String field, int maxLength) throws UnusableRow {
+    private static @Nullable String text(TableRow row, String field, int maxLength) {
         String text = PersonCells.value(row, field);
         if (text != null && text.length() > maxLength) {
             throw new UnusableRow("text_too_long");
@@ -149,15 +136,15 @@ final class MemberColumns {
         return text;
     }
 
-    private static @Nullable String code(@Nullable String cell) throws UnusableRow {
+    private static @Nullable String code(@Nullable String cell) {
         return cell == null ? null : PersonCells.repairCode(cell).orElseThrow(() -> new UnusableRow("code_mangled"));
     }
 
-    private @Nullable String phone(@Nullable String cell) throws UnusableRow {
+    private @Nullable String phone(@Nullable String cell) {
         return cell == null ? null : phones.toE164(cell).orElseThrow(() -> new UnusableRow("phone_invalid"));
     }
 
-    private static @Nullable UUID residentId(@Nullable String cell) throws UnusableRow {
+    private static @Nullable UUID residentId(@Nullable String cell) {
         if (cell != null && !ID.matcher(cell).matches()) {
             throw new UnusableRow("resident_invalid");
         }
@@ -166,7 +153,7 @@ final class MemberColumns {
 
     /// Reads the subsidy in minor units. A dash or "none" is zero. An empty cell gives null, which keeps the
     /// stored subsidy.
-    private @Nullable Long subsidy(TableRow row) throws UnusableRow {
+    private @Nullable Long subsidy(TableRow row) {
         String cell = row.fields().get("subsidy");
         if (cell == null) {
             return null;
@@ -191,7 +178,7 @@ final class MemberColumns {
     }
 
     /// Reads whether the member has priority; null if the list has no such column. An empty cell means no.
-    private @Nullable Boolean first(TableRow row) throws UnusableRow {
+    private @Nullable Boolean first(TableRow row) {
         if (!table.heading().has("first")) {
             return null;
         }

@@ -10,23 +10,16 @@ import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.WireValues;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.imports.items.ImportItems;
 import io.yike.recycling.imports.points.ImportPoints;
 import io.yike.recycling.wire.Wire;
 import io.yike.tables.ReadOptions;
-import io.yike.tables.UnreadableTable;
+import io.yike.tables.lists.ListImports;
 import io.yike.tables.lists.ListReader;
-import io.yike.tables.lists.ListTooLarge;
-import io.yike.tables.lists.UnclearList;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
@@ -64,8 +57,12 @@ class ImportsController implements RecyclingImportsApi {
         Map<String, String> given = parse(Objects.requireNonNullElse(answers, ""));
         given.compute("sheet", (_, _) -> sheet);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        ImportReport report = IMPORTS.run(
-                () -> run(list, body, path -> new ListReader.Upload(path, options, given, trial, caller.subject())));
+        var upload = new ListReader.Upload(
+                ListImports.explaining(body::getFilePath), options, given, trial, caller.subject());
+        ImportReport report = IMPORTS.run(() -> switch (list) {
+            case POINTS -> importPoints.run(upload);
+            case ITEMS -> importItems.run(upload);
+        });
         if (!trial && report.hasNoEntries()) {
             throw Wire.unprocessable("nothing_imported", "No row of the file was imported", "body");
         }
@@ -79,31 +76,9 @@ class ImportsController implements RecyclingImportsApi {
             if (sign > 0) {
                 parsed.put(answer.substring(0, sign), answer.substring(sign + 1));
             } else if (!answer.isEmpty()) {
-                throw malformed("answers", "malformed", "Write each answer as key=value");
+                throw new ProblemException(Problem.malformed("answers", "malformed", "Write each answer as key=value"));
             }
         }
         return parsed;
-    }
-
-    private ImportReport run(RecyclingListJson list, Resource body, Function<Path, ListReader.Upload> upload) {
-        try {
-            ListReader.Upload file = upload.apply(body.getFilePath());
-            return switch (list) {
-                case POINTS -> importPoints.run(file);
-                case ITEMS -> importItems.run(file);
-            };
-        } catch (UnreadableTable unreadable) {
-            throw malformed("body", WireValues.wireValue(unreadable.kind()), unreadable.explanation());
-        } catch (UnclearList unclear) {
-            throw malformed(unclear.field(), unclear.code(), unclear.getMessage());
-        } catch (ListTooLarge tooLarge) {
-            throw malformed("body", "too_large", tooLarge.getMessage());
-        } catch (IOException disk) {
-            throw new UncheckedIOException(disk);
-        }
-    }
-
-    private static ProblemException malformed(String field, String code, @Nullable String detail) {
-        return new ProblemException(Problem.malformed(field, code, Objects.requireNonNullElse(detail, code)));
     }
 }

@@ -3,17 +3,17 @@ package io.yike.recycling.imports.items;
 import io.yike.facts.CityFacts;
 import io.yike.payments.Money;
 import io.yike.recycling.imports.ImportReport;
-import io.yike.recycling.imports.ImportTransaction;
 import io.yike.recycling.imports.ListedTexts;
 import io.yike.recycling.pickups.Catalogue;
 import io.yike.recycling.pickups.domain.CatalogueItem;
 import io.yike.recycling.pickups.domain.Condition;
 import io.yike.recycling.pickups.domain.Terms;
 import io.yike.recycling.wire.Wire;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListImports;
 import io.yike.tables.lists.ListReader;
 import io.yike.tables.lists.UnclearList;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,32 +38,38 @@ public class ImportItems {
     private static final int LONGEST_KEYWORDS = 200;
 
     private final Catalogue catalogue;
-    private final ImportTransaction transaction;
+    private final ListImports lists;
     private final CityFacts city;
 
-    ImportItems(Catalogue catalogue, ImportTransaction transaction, CityFacts city) {
+    ImportItems(Catalogue catalogue, ListImports lists, CityFacts city) {
         this.catalogue = catalogue;
-        this.transaction = transaction;
+        this.lists = lists;
         this.city = city;
     }
 
-    public ImportReport run(ListReader.Upload upload) throws IOException {
-        return transaction.run(new ItemColumns(), upload, this::save);
+    public ImportReport run(ListReader.Upload upload) {
+        return lists.run(new ItemColumns(), "bulky items", upload, this::save);
     }
 
-    private ImportReport save(ListFile file) throws UnclearList {
+    private ImportReport save(ListFile file, EarlierImports earlier) throws UnclearList {
         List<ItemRow> rows = ItemRow.readAll(file, city);
         if (rows.size() > MAX_ITEMS) {
-            throw new UnclearList("body", "too_large", "The file has more than 2,000 items");
+            throw UnclearList.tooLarge(MAX_ITEMS, "items");
         }
         Map<String, List<CatalogueItem>> byName = new HashMap<>();
-        Set<String> codes = new HashSet<>();
+        Map<String, CatalogueItem> byCode = new HashMap<>();
         for (CatalogueItem item : catalogue.listWithRetired()) {
-            codes.add(item.code());
+            byCode.put(item.code(), item);
             Stream.concat(Stream.of(item.name()), Stream.ofNullable(item.secondName()))
                     .forEach(name -> byName.computeIfAbsent(ItemRow.key(name), _ -> new ArrayList<>())
                             .add(item));
         }
+        for (ItemRow row : rows) {
+            // The operator may have renamed the item.
+            String key = ItemRow.key(row.name());
+            earlier.find(key).map(byCode::get).ifPresent(item -> byName.putIfAbsent(key, List.of(item)));
+        }
+        Set<String> codes = new HashSet<>(byCode.keySet());
         Function<ItemRow, ItemEstimate> estimates = estimator(rows);
         Map<ItemRow, CatalogueItem> existing = match(rows, byName);
         int added = 0;
@@ -75,7 +81,20 @@ public class ImportItems {
                 file.skip(row.row(), "retired");
                 continue;
             }
-            CatalogueItem item = updated(before == null ? blank(row, estimates.apply(row), codes) : before, row, file);
+            Map<String, String> values = row.values(file, city);
+            CatalogueItem item = before == null
+                    ? updated(blank(row, estimates.apply(row), codes), row, file, values.keySet())
+                    : updated(
+                            before,
+                            row,
+                            file,
+                            earlier.changes(
+                                    before.code(),
+                                    row.name(),
+                                    values,
+                                    field -> !updated(before, row, file, Set.of(field))
+                                            .equals(before)));
+            earlier.remember(ItemRow.key(row.name()), item.code(), values);
             file.used(row.row(), () -> preview(item, row));
             if (item.equals(before)) {
                 unchanged++;
@@ -154,23 +173,27 @@ public class ImportItems {
     }
 
     /// A condition that earns credit keeps it, because a fee list says nothing about trade-ins.
-    private static CatalogueItem updated(CatalogueItem item, ItemRow row, ListFile file) {
+    private static CatalogueItem updated(CatalogueItem item, ItemRow row, ListFile file, Set<String> fields) {
         Map<Condition, Terms> terms = new EnumMap<>(item.terms());
-        terms.replaceAll((_, before) -> before.credit().isPositive()
+        terms.replaceAll((_, before) -> before.credit().isPositive() || !fields.contains("fee")
                 ? before
                 : new Terms(new Money(row.fee(), before.price().currency()), before.credit()));
-        String listed = ListFile.cell(row.row(), "keywords");
+        String listed = fields.contains("keywords") ? ListFile.cell(row.row(), "keywords") : "";
         String keywords = Objects.requireNonNullElse(item.keywords(), "");
         String joined = keywords.contains(listed) ? keywords : keywords.isEmpty() ? listed : keywords + ", " + listed;
-        int grams = row.grams(file).orElse(item.grams());
+        int grams = row.grams(file).filter(_ -> fields.contains("kilograms")).orElse(item.grams());
         return new CatalogueItem(
                 item.code(),
                 item.name(),
-                item.secondName() == null && item.name().equals(row.name()) ? row.secondName() : item.secondName(),
+                fields.contains("secondName")
+                                && item.secondName() == null
+                                && item.name().equals(row.name())
+                        ? row.secondName()
+                        : item.secondName(),
                 item.picture(),
                 joined.isEmpty() || joined.length() > LONGEST_KEYWORDS ? item.keywords() : joined,
                 item.kind(),
-                row.litres(file).orElse(item.litres()),
+                row.litres(file).filter(_ -> fields.contains("litres")).orElse(item.litres()),
                 grams,
                 grams == item.grams() ? item.twoPersons() : grams >= ItemEstimate.TWO_PERSONS_GRAMS,
                 terms,

@@ -8,6 +8,7 @@ import io.yike.tables.Figure;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ListFile;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,6 @@ record ItemRow(TableRow row, String name, @Nullable String secondName, long fee,
     private static final int LONGEST_NAME = 80;
     private static final BigDecimal HIGHEST_FEE = BigDecimal.valueOf(100_000_000);
     private static final Set<String> OTHER_SCRIPTS = Set.of("zh", "ja", "ko", "ru", "uk", "el", "ar", "he", "th");
-    private static final Pattern TOTAL = Pattern.compile("(?i)(?:sub|grand )?total:?|合计|总计|小计|合計|합계|summe");
 
     /// Matches a weight limit in a name, as in "Dumbbell (10-20kg)".
     private static final Pattern KILOGRAMS = Pattern.compile("(?i)(?<![0-9.,])([0-9]{1,3}) ?kg(?!.*kg)");
@@ -42,8 +42,6 @@ record ItemRow(TableRow row, String name, @Nullable String secondName, long fee,
             Optional<Long> fee = fee(file, row, city);
             if (name.isEmpty()) {
                 file.skip(row, "name_missing");
-            } else if (TOTAL.matcher(name).matches()) {
-                file.skip(row, "note");
             } else if (fee.isEmpty()) {
                 file.skip(row, ListFile.cell(row, "fee").isEmpty() ? "fee_missing" : "price_invalid");
             } else {
@@ -119,6 +117,18 @@ record ItemRow(TableRow row, String name, @Nullable String secondName, long fee,
                 ? Optional.of(1000 * Integer.parseInt(Objects.requireNonNull(weight.group(1))))
                         .filter(grams -> grams > 0)
                 : Optional.empty();
+    }
+
+    /// Returns the row's values by field, without empty ones.
+    Map<String, String> values(ListFile file, CityFacts city) {
+        Map<String, String> values = new HashMap<>(Map.of(
+                "fee", BigDecimal.valueOf(fee, city.currencyDigits()).toPlainString(),
+                "secondName", Objects.requireNonNullElse(secondName, ""),
+                "keywords", ListFile.cell(row, "keywords"),
+                "litres", litres(file).map(litres -> litres + " l").orElse(""),
+                "kilograms", grams(file).map(grams -> grams + " g").orElse("")));
+        values.values().removeIf(String::isEmpty);
+        return values;
     }
 
     List<String> names() {

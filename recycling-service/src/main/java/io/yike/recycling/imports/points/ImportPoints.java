@@ -5,7 +5,6 @@ import io.yike.recycling.collecting.Crews;
 import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.imports.ImportReport.MaterialLoad;
-import io.yike.recycling.imports.ImportTransaction;
 import io.yike.recycling.imports.points.ListedSite.ListedBin;
 import io.yike.recycling.imports.points.PointChange.BinChange;
 import io.yike.recycling.points.Materials;
@@ -19,8 +18,11 @@ import io.yike.recycling.points.domain.Sensor;
 import io.yike.recycling.schedules.domain.Schedule;
 import io.yike.recycling.sensors.SensorNetworks;
 import io.yike.tables.Cells;
+import io.yike.tables.lists.EarlierImports;
+import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListImports;
 import io.yike.tables.lists.ListReader;
 import io.yike.tables.lists.UnclearList;
 import io.yike.tables.places.Area;
@@ -63,7 +65,7 @@ public class ImportPoints {
     private final SensorNetworks networks;
     private final SiteNumbers siteNumbers;
     private final SavePoints savePoints;
-    private final ImportTransaction transaction;
+    private final ListImports lists;
     private final CityFacts city;
 
     ImportPoints(
@@ -73,7 +75,7 @@ public class ImportPoints {
             SensorNetworks networks,
             SiteNumbers siteNumbers,
             SavePoints savePoints,
-            ImportTransaction transaction,
+            ListImports lists,
             CityFacts city) {
         this.points = points;
         this.materials = materials;
@@ -81,29 +83,31 @@ public class ImportPoints {
         this.networks = networks;
         this.siteNumbers = siteNumbers;
         this.savePoints = savePoints;
-        this.transaction = transaction;
+        this.lists = lists;
         this.city = city;
     }
 
-    public ImportReport run(ListReader.Upload upload) throws IOException {
+    public ImportReport run(ListReader.Upload upload) {
         PointColumns columns = new PointColumns(upload.options().columns());
-        return transaction.run(
+        return lists.run(
                 columns,
+                "points",
                 new ListReader.Upload(
                         upload.path(),
                         upload.options().withColumns(columns.assignedFields()),
                         upload.answers(),
                         upload.isDryRun(),
                         upload.actor()),
-                file -> run(file, columns));
+                (file, earlier) -> run(file, earlier, columns));
     }
 
-    private ImportReport run(ListFile file, PointColumns columns) throws IOException {
+    private ImportReport run(ListFile file, EarlierImports earlier, PointColumns columns) throws IOException {
         ListedPlaces places = new ListedPlaces(file, surroundings(city));
         ListedMaterials listedMaterials = new ListedMaterials(file, materials.list(), city.languages());
         ListedSchedules schedules = new ListedSchedules(file);
         List<PointChange> changes = compare(
                 file,
+                earlier,
                 new SiteReader(file, places, listedMaterials, schedules, columns.perMaterial(file), chooseNetwork(file))
                         .read());
         Map<String, List<BinChange>> byMaterial = changes.stream()
@@ -138,7 +142,7 @@ public class ImportPoints {
             loads.add(load(material, isNew, bins, allCrews));
         }
         if (!file.isDryRun()) {
-            savePoints.save(changes, edited, usualLitres);
+            savePoints.save(changes, edited, usualLitres, earlier);
         }
         return report(file, columns, changes, loads);
     }
@@ -170,8 +174,13 @@ public class ImportPoints {
     }
 
     /// Compares the sites with the stored points, and reports their rows as used or skipped.
-    private List<PointChange> compare(ListFile file, List<ListedSite> sites) {
-        Map<Integer, SiteNumbers.Known> matches = siteNumbers.match(sites);
+    private List<PointChange> compare(ListFile file, EarlierImports earlier, List<ListedSite> sites)
+            throws UnclearList {
+        Map<Integer, String> earlierIds = new HashMap<>();
+        IntStream.range(0, sites.size())
+                .forEach(i -> earlier.find(sites.get(i).key()).ifPresent(id -> earlierIds.put(i, id)));
+        Map<Integer, SiteNumbers.Known> matches =
+                siteNumbers.match(sites, earlierIds, site -> ListImports.explaining(() -> hasMoved(file, site)));
         Map<UUID, RecyclingPoint> stored = points.find(
                 matches.values().stream().map(SiteNumbers.Known::pointId).toList());
         Map<UUID, Device> devices = points
@@ -191,13 +200,28 @@ public class ImportPoints {
             SiteNumbers.Known known = matches.get(i);
             RecyclingPoint point = known == null ? null : stored.get(known.pointId());
             List<Bin> storedBins = point == null ? List.of() : point.bins();
-            List<BinChange> bins = PointChange.pair(site.bins(), storedBins, devices);
+            List<BinChange> listedBins = PointChange.pair(site.bins(), storedBins, devices);
             // Residents and crews tell points apart by name, so namesakes are numbered once.
             int ordinal = numbered.getOrDefault(site.name(), 0) + 1;
             numbered.put(site.name(), ordinal);
-            String name = !site.name().isEmpty() && namesakes.getOrDefault(site.name(), 0L) == 1
+            String listedName = !site.name().isEmpty() && namesakes.getOrDefault(site.name(), 0L) == 1
                     ? site.name()
                     : point != null ? point.name() : numberedName(site, ordinal);
+            Map<String, String> values = site.values();
+            Set<String> fields = point == null || (known != null && known.isRetired())
+                    ? values.keySet()
+                    : earlier.changes(point.id(), point.name(), values, field -> switch (field) {
+                        case "name" -> !listedName.equals(point.name());
+                        case "place" -> point.place().metresTo(site.place()) > PointChange.MOVED_METRES;
+                        default ->
+                            listedBins.stream()
+                                    .anyMatch(bin -> bin.listed().field().equals(field) && bin.changesAnything());
+                    });
+            String name = point == null || fields.contains("name") ? listedName : point.name();
+            Coordinate place = point == null || fields.contains("place") ? site.place() : point.place();
+            List<BinChange> bins = listedBins.stream()
+                    .filter(bin -> fields.contains(bin.listed().field()) || !bin.changesAnything())
+                    .toList();
             String reason = known != null && known.isRetired()
                     ? "retired"
                     : storedBins.size()
@@ -216,10 +240,27 @@ public class ImportPoints {
             }
             if (reason.isEmpty()) {
                 changes.add(new PointChange(
-                        site, point, name, site.number() != null && (known == null || known.number() == null), bins));
+                        site,
+                        point,
+                        name,
+                        place,
+                        site.number() != null
+                                && (known == null || known.number() == null)
+                                && !earlierIds.containsKey(i),
+                        bins));
             }
         }
         return changes;
+    }
+
+    /// Asks the question `knownNumber`, because each district may number its points from 1.
+    private static boolean hasMoved(ListFile file, ListedSite site) throws UnclearList {
+        List<Example> example = List.of(new Example(site.name(), String.valueOf(site.number())));
+        return file.ask(
+                        "knownNumber",
+                        "The number " + site.number() + " belongs to a point at another place",
+                        List.of(new Option("other", "", example), new Option("moved", "", List.of())))
+                .equals("moved");
     }
 
     private String numberedName(ListedSite site, int ordinal) {
@@ -250,6 +291,7 @@ public class ImportPoints {
         for (ListedBin bin : row.bins()) {
             counts.merge(bin.material().code(), 1, Integer::sum);
             Optional.ofNullable(bin.litres()).ifPresent(litres -> values.put("litres", litres.toString()));
+            Optional.ofNullable(bin.schedule()).ifPresent(each -> values.put("schedule", ListedSchedules.code(each)));
             Optional.ofNullable(bin.sensor()).ifPresent(sensor -> values.put("sensor", sensor.externalId()));
         }
         values.put(

@@ -2,6 +2,7 @@ package io.yike.recycling.imports.points;
 
 import static io.yike.recycling.imports.points.PointWords.hint;
 
+import io.yike.kit.wire.WireValues;
 import io.yike.recycling.imports.ListedTexts;
 import io.yike.recycling.points.domain.CityMaterial;
 import io.yike.recycling.schedules.domain.Schedule;
@@ -10,6 +11,7 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.Hint;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.UnclearList;
+import io.yike.tables.lists.UnusableRow;
 import java.time.DayOfWeek;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ final class ListedSchedules {
     private static final int MAX_QUESTIONS = 20;
     private static final int WEEK = 7;
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+    private static final Pattern CHINESE_TIMES = Pattern.compile("[二三四五六七]次");
     private static final Pattern RANGE = Pattern.compile("(.+?)(?: ?[-–至到] ?| (?:to|bis|a|à) )(.+)");
     private static final List<String> CHOICES = List.of(
             "times-1", "times-2", "times-3", "times-4", "times-5", "times-6", "times-7", "every-2", "every-3",
@@ -55,8 +58,11 @@ final class ListedSchedules {
         Optional<Schedule> schedule = byWords.get(key);
         if (schedule == null) {
             String heading = file.table().heading().text("schedule");
-            schedule = read(NUMBER.matcher(cell).matches() ? cell + " " + heading : cell);
-            if (schedule.isEmpty() && questions++ < MAX_QUESTIONS) {
+            schedule = NUMBER.matcher(cell).matches() ? guess(cell + " " + heading) : read(cell);
+            if (schedule.isEmpty()) {
+                if (questions++ >= MAX_QUESTIONS) {
+                    throw new UnusableRow("schedule_unclear");
+                }
                 schedule = ask(
                         "frequency." + ListedTexts.fingerprint(cell + " " + questions),
                         "The schedule \"" + cell + "\" is unknown",
@@ -98,11 +104,37 @@ final class ListedSchedules {
     }
 
     /// Reads texts such as "Mon, Thu", "Mo-Fr", "3x per week", "every 2 weeks" and "daily".
+    /// A text with any other word is not understood, because that word may be "except".
     static Optional<Schedule> read(String text) {
-        String plain = ListedTexts.plain(text)
-                .replaceAll("twice|zweimal|两次|二次", " 2 x ")
-                .replaceAll("一次", "")
-                .replace('×', 'x');
+        return guess(text).filter(schedule -> Hint.explain(withDigits(text), wordsOf(schedule)));
+    }
+
+    private static Stream<Hint> wordsOf(Schedule schedule) {
+        return switch (schedule) {
+            case Schedule.OnWeekdays _ ->
+                Stream.concat(WEEKDAYS.values().stream(), hints("filler", "every", "weekly", "week", "dayNumber"));
+            case Schedule.TimesAWeek(int times)
+            when times == WEEK -> hints("filler", "daily", "times", "weekly", "week");
+            case Schedule.TimesAWeek _ -> hints("filler", "every", "times", "weekly", "week", "day");
+            case Schedule.EveryWeeks _ -> hints("filler", "every", "fortnightly", "monthly", "week", "day");
+        };
+    }
+
+    private static Stream<Hint> hints(String... keys) {
+        return Stream.of(keys).map(PointWords::hint);
+    }
+
+    private static String withDigits(String text) {
+        return CHINESE_TIMES
+                .matcher(ListedTexts.plain(text)
+                        .replaceAll("twice|zweimal|两次", " 2 x ")
+                        .replace("一次", "")
+                        .replace('×', 'x'))
+                .replaceAll(times -> " " + ("二三四五六七".indexOf(times.group().charAt(0)) + 2) + " x ");
+    }
+
+    private static Optional<Schedule> guess(String text) {
+        String plain = withDigits(text);
         List<Integer> numbers = NUMBER.matcher(plain)
                 .results()
                 .map(number -> number.group().length() > 3 ? 0 : Integer.parseInt(number.group()))
@@ -171,6 +203,19 @@ final class ListedSchedules {
         return weeks > 1 && weeks <= Schedule.MAX_WEEKS
                 ? Optional.of(new Schedule.EveryWeeks(weeks))
                 : timesAWeek(weeks).filter(_ -> weeks == 1);
+    }
+
+    /// Writes a schedule for the web apps, such as `times-3`, `every-2` or `on-mon-fri`.
+    static String code(Schedule schedule) {
+        return switch (schedule) {
+            case Schedule.TimesAWeek(int times) -> "times-" + times;
+            case Schedule.EveryWeeks(int weeks) -> "every-" + weeks;
+            case Schedule.OnWeekdays(Set<DayOfWeek> days) ->
+                days.stream()
+                        .sorted()
+                        .map(day -> WireValues.wireValue(day).substring(0, 3))
+                        .collect(Collectors.joining("-", "on-", ""));
+        };
     }
 
     static double visitsAWeek(Schedule schedule, int workingDays) {

@@ -5,7 +5,14 @@ import io.yike.recycling.points.domain.Sensor;
 import io.yike.recycling.schedules.domain.Schedule;
 import io.yike.tables.TableRow;
 import io.yike.travel.Coordinate;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a file that form one point.
@@ -25,7 +32,45 @@ record ListedSite(@Nullable String number, String name, Coordinate place, List<R
             CityMaterial material,
             @Nullable Integer litres,
             @Nullable Schedule schedule,
-            @Nullable Sensor sensor) {}
+            @Nullable Sensor sensor) {
+
+        String field() {
+            return "bins of " + material.code();
+        }
+
+        private String text() {
+            return Stream.of(
+                            material.code(),
+                            litres,
+                            schedule == null ? null : ListedSchedules.code(schedule),
+                            sensor == null ? null : sensor.externalId(),
+                            sensor == null ? null : sensor.emptyMillimetres(),
+                            sensor == null ? null : sensor.fullMillimetres())
+                    .filter(Objects::nonNull)
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    /// Returns the text by which the next file's site is recognised as this one.
+    String key() {
+        return number + " " + degrees();
+    }
+
+    /// Returns the site's values by field. The bins of each material are one value.
+    Map<String, String> values() {
+        Map<String, String> values = new HashMap<>(bins().stream()
+                .sorted(Comparator.comparing(ListedBin::text))
+                .collect(Collectors.groupingBy(
+                        ListedBin::field, Collectors.mapping(ListedBin::text, Collectors.joining(", ")))));
+        values.put("place", degrees());
+        values.put("name", name);
+        return values;
+    }
+
+    private String degrees() {
+        return String.format(Locale.ROOT, "%.5f, %.5f", place.latitude(), place.longitude());
+    }
 
     List<ListedBin> bins() {
         return rows.stream().flatMap(row -> row.bins().stream()).toList();

@@ -5,6 +5,7 @@ import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.Device;
 import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.points.domain.Sensor;
+import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,10 +23,15 @@ import org.jspecify.annotations.Nullable;
 /// @param point null for a new point
 /// @param isNumberNew whether the site's number has to be stored
 record PointChange(
-        ListedSite site, @Nullable RecyclingPoint point, String name, boolean isNumberNew, List<BinChange> bins) {
+        ListedSite site,
+        @Nullable RecyclingPoint point,
+        String name,
+        Coordinate place,
+        boolean isNumberNew,
+        List<BinChange> bins) {
 
     /// A smaller difference is rounding.
-    private static final double MOVED_METRES = 2;
+    static final double MOVED_METRES = 2;
 
     /// A listed bin, and the stored one that it is.
     ///
@@ -35,6 +41,10 @@ record PointChange(
             ListedBin listed,
             @Nullable Bin stored,
             @Nullable Sensor sensor) {
+
+        boolean changesAnything() {
+            return stored == null || editsBin() || sensor != null;
+        }
 
         boolean editsBin() {
             return stored != null
@@ -110,12 +120,10 @@ record PointChange(
     }
 
     boolean editsPoint() {
-        return point != null && (!name.equals(point.name()) || point.place().metresTo(site.place()) > MOVED_METRES);
+        return point != null && (!name.equals(point.name()) || !place.equals(point.place()));
     }
 
     boolean changesAnything() {
-        return editsPoint()
-                || isNumberNew
-                || bins.stream().anyMatch(bin -> bin.stored() == null || bin.editsBin() || bin.sensor() != null);
+        return editsPoint() || isNumberNew || bins.stream().anyMatch(BinChange::changesAnything);
     }
 }

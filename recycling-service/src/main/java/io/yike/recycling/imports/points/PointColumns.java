@@ -35,6 +35,9 @@ final class PointColumns implements ListLayout {
     private static final Columns FIELDS = columns();
     private static final Pattern MARK = Pattern.compile("(?i)[x✓✔√○●有]");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[0-9]{1,5}(?:[.,]0{1,2})?");
+    /// Matches the names that a map program gives to features without one, such as `kml_1`.
+    private static final Pattern EXPORTED_ID = Pattern.compile("[A-Za-z]+[_.][0-9]+");
+
     private static final double MOST = 0.5;
 
     /// With fewer names than this for each address, the names are those of streets.
@@ -109,6 +112,7 @@ final class PointColumns implements ListLayout {
 
     /// A heading may say "name" or "place" of a district too, so the column must also tell the points apart.
     private static void chooseName(ColumnChoice choice) {
+        choice.keepIf("name", column -> column.share(EXPORTED_ID.asMatchPredicate()) < MOST);
         int most = choice.columns().stream()
                 .filter(PointColumns::mayBeName)
                 .mapToInt(ColumnContent::distinct)

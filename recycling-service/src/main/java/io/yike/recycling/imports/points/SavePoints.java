@@ -12,7 +12,7 @@ import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.points.domain.Sensor;
 import io.yike.recycling.sensors.ConnectSensor;
 import io.yike.recycling.wire.Wire;
-import io.yike.travel.Coordinate;
+import io.yike.tables.lists.EarlierImports;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,14 +54,25 @@ class SavePoints {
     ///
     /// @param editedMaterials those that are new, or get a schedule
     /// @param usualLitres the volume of a new bin that has none, by material
-    void save(List<PointChange> changes, Collection<CityMaterial> editedMaterials, Map<String, Integer> usualLitres) {
+    void save(
+            List<PointChange> changes,
+            Collection<CityMaterial> editedMaterials,
+            Map<String, Integer> usualLitres,
+            EarlierImports earlier) {
         for (CityMaterial material : editedMaterials) {
             if (!materials.put(material)) {
                 throw refused("The city would have too many materials");
             }
         }
         var writes = new Writes();
-        changes.stream().filter(PointChange::changesAnything).forEach(change -> add(change, usualLitres, writes));
+        for (PointChange change : changes) {
+            RecyclingPoint point = change.point();
+            UUID pointId = point == null ? ids.next() : point.id();
+            if (point == null || change.changesAnything()) {
+                add(pointId, change, usualLitres, writes);
+            }
+            earlier.remember(change.site().key(), pointId, change.site().values());
+        }
         points.add(writes.newPoints);
         // The edit also locks the points, and proves that their bins are as they were read.
         if (!points.edit(writes.edits)) {
@@ -87,10 +98,9 @@ class SavePoints {
         final Map<Bin, Sensor> sensors = new LinkedHashMap<>();
     }
 
-    private void add(PointChange change, Map<String, Integer> usualLitres, Writes writes) {
+    private void add(UUID pointId, PointChange change, Map<String, Integer> usualLitres, Writes writes) {
         RecyclingPoint point = change.point();
         ListedSite site = change.site();
-        UUID pointId = point == null ? ids.next() : point.id();
         List<Bin> bins = change.bins().stream()
                 .map(each -> bin(pointId, each, usualLitres))
                 .toList();
@@ -98,8 +108,8 @@ class SavePoints {
             writes.newPoints.add(new RecyclingPoint(
                     pointId, change.name(), null, site.place(), bins, OpeningHours.always(), clock.instant(), 1, null));
         } else {
-            Coordinate place = change.editsPoint() ? site.place() : point.place();
-            writes.edits.add(new Points.Edit(pointId, point.version(), change.name(), point.secondName(), place));
+            writes.edits.add(
+                    new Points.Edit(pointId, point.version(), change.name(), point.secondName(), change.place()));
         }
         for (int i = 0; i < bins.size(); i++) {
             BinChange each = change.bins().get(i);

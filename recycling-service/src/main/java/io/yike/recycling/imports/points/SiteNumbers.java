@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -35,31 +36,47 @@ class SiteNumbers {
     /// An existing point.
     record Known(UUID pointId, @Nullable String number, Coordinate place, boolean isRetired) {}
 
+    /// A number that another point has stays with that point.
     void put(Map<UUID, String> numberByPointId) {
-        jdbc.sql("INSERT INTO site_number (number, point_id) SELECT * FROM unnest(:numbers::text[], :ids::uuid[])")
+        jdbc.sql("""
+                INSERT INTO site_number (number, point_id) SELECT * FROM unnest(:numbers::text[], :ids::uuid[])
+                ON CONFLICT DO NOTHING
+                """)
                 .param("numbers", numberByPointId.values().toArray(String[]::new))
                 .param("ids", numberByPointId.keySet().toArray(UUID[]::new))
                 .update();
     }
 
     /// Returns the point of each site that has one, by the site's position. No point serves two sites.
-    Map<Integer, Known> match(List<ListedSite> sites) {
+    ///
+    /// @param earlier the ids of the points that earlier imports made of the sites, by position
+    /// @param hasMoved says whether a site is the distant point that has its number
+    Map<Integer, Known> match(List<ListedSite> sites, Map<Integer, String> earlier, Predicate<ListedSite> hasMoved) {
         Map<String, Known> byNumber = new HashMap<>();
+        Map<String, Known> byId = new HashMap<>();
         NavigableMap<Double, List<Known>> byLatitude = new TreeMap<>();
         for (Known point : list()) {
+            byId.put(point.pointId().toString(), point);
             Optional.ofNullable(point.number()).ifPresent(number -> byNumber.put(number, point));
             byLatitude
                     .computeIfAbsent(point.place().latitude(), _ -> new ArrayList<>())
                     .add(point);
         }
         Map<Integer, Known> matches = new HashMap<>();
+        Set<Known> taken = new HashSet<>();
+        earlier.forEach((i, id) ->
+                Optional.ofNullable(byId.get(id)).filter(taken::add).ifPresent(point -> matches.put(i, point)));
         for (int i = 0; i < sites.size(); i++) {
-            Known point = byNumber.get(sites.get(i).number());
-            if (point != null) {
+            ListedSite site = sites.get(i);
+            Known point = byNumber.get(site.number());
+            if (point != null
+                    && !matches.containsKey(i)
+                    && !taken.contains(point)
+                    && (point.place().metresTo(site.place()) <= SiteReader.WIDEST_SITE_METRES || hasMoved.test(site))) {
                 matches.put(i, point);
+                taken.add(point);
             }
         }
-        Set<Known> taken = new HashSet<>(matches.values());
         for (double tolerance : TOLERANCES_METRES) {
             for (int i = 0; i < sites.size(); i++) {
                 ListedSite site = sites.get(i);

@@ -12,8 +12,9 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.ListTooLarge;
+import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.UnclearList;
+import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.places.ListedPlaces;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class SiteReader {
     private static final Pattern IN_METRES = Pattern.compile("(?<![a-z])(?:m|met(?:er|re|ro)s?)(?![a-z])");
 
     /// Rows with one number but farther apart are different points, because some lists number each district from 1.
-    private static final double WIDEST_SITE_METRES = 150;
+    static final double WIDEST_SITE_METRES = 150;
 
     private final ListFile file;
     private final ListedPlaces places;
@@ -51,18 +52,7 @@ final class SiteReader {
     private final Map<String, ListedSite> byNumber = new HashMap<>();
     private final Map<List<Long>, ListedSite> byPlace = new HashMap<>();
     private final Set<String> sensorIds = new HashSet<>();
-    private @Nullable String samePlace;
     private int binCount;
-
-    /// The reason why a row is skipped.
-    private static final class UnusableRow extends Exception {
-
-        private static final long serialVersionUID = 1;
-
-        UnusableRow(String reason) {
-            super(reason, null, false, false);
-        }
-    }
 
     SiteReader(
             ListFile file,
@@ -87,13 +77,13 @@ final class SiteReader {
                     add(row, place.get());
                 }
             } catch (UnusableRow unusable) {
-                file.skip(row, String.valueOf(unusable.getMessage()));
+                file.skip(row, unusable.reason());
             }
         }
         return sites;
     }
 
-    private void add(TableRow source, Coordinate place) throws IOException, UnusableRow {
+    private void add(TableRow source, Coordinate place) throws IOException {
         ListedSite.Row row = readRow(source);
         String number =
                 Cells.cut(ListFile.cell(source, "siteNumber"), LONGEST_NUMBER).replaceFirst("^([0-9]+)\\.0$", "$1");
@@ -112,8 +102,8 @@ final class SiteReader {
             throw new UnusableRow("too_many_bins");
         }
         binCount += row.bins().size();
-        if (binCount > ListTooLarge.LIMIT) {
-            throw new ListTooLarge("bins");
+        if (binCount > ListLayout.LIMIT) {
+            throw UnclearList.tooLarge(ListLayout.LIMIT, "bins");
         }
         if (site.rows().isEmpty()) {
             sites.add(site);
@@ -126,13 +116,9 @@ final class SiteReader {
     }
 
     private boolean countsEachRow() throws UnclearList {
-        if (samePlace == null) {
-            samePlace = file.ask(
-                    "samePlace",
-                    "Several rows without materials have the same place",
-                    List.of(new Option("once", "", List.of()), new Option("each", "", List.of())));
-        }
-        return samePlace.equals("each");
+        List<Option> options = List.of(new Option("once", "", List.of()), new Option("each", "", List.of()));
+        return file.ask("samePlace", "Several rows without materials have the same place", options)
+                .equals("each");
     }
 
     private static String name(TableRow row) {
@@ -144,7 +130,7 @@ final class SiteReader {
                 .strip();
     }
 
-    private ListedSite.Row readRow(TableRow row) throws UnclearList, UnusableRow {
+    private ListedSite.Row readRow(TableRow row) throws UnclearList {
         List<CityMaterial> listed = new ArrayList<>();
         boolean namesAny = false;
         for (ColumnContent column : perMaterial) {
@@ -182,7 +168,7 @@ final class SiteReader {
         return new ListedSite.Row(row, bins, isAssumed);
     }
 
-    private static int count(String cell) throws UnusableRow {
+    private static int count(String cell) {
         int count = PointColumns.count(cell).orElseThrow(() -> new UnusableRow("count_invalid"));
         if (count > RegisterPoint.MAX_BINS) {
             throw new UnusableRow("too_many_bins");
@@ -191,7 +177,7 @@ final class SiteReader {
     }
 
     /// Lists write 0 or a word for a volume that they do not know.
-    private Optional<Integer> litres(TableRow row) throws UnusableRow {
+    private Optional<Integer> litres(TableRow row) {
         String cell = ListFile.cell(row, "litres");
         Optional<Integer> litres = ListedTexts.litres(
                 cell, file.table().heading().text("litres"), file.table().decimalMark());
@@ -201,7 +187,7 @@ final class SiteReader {
         return litres;
     }
 
-    private Optional<Sensor> sensor(TableRow row, List<CityMaterial> listed) throws UnusableRow {
+    private Optional<Sensor> sensor(TableRow row, List<CityMaterial> listed) {
         String id = ListFile.cell(row, "sensor");
         if (id.isEmpty() || network.isEmpty()) {
             return Optional.empty();
@@ -223,7 +209,7 @@ final class SiteReader {
     }
 
     /// The unit is the cell's or the heading's, and else millimetres.
-    private @Nullable Integer millimetres(TableRow row, String field) throws UnusableRow {
+    private @Nullable Integer millimetres(TableRow row, String field) {
         String cell = ListFile.cell(row, field);
         if (cell.isEmpty()) {
             return null;

@@ -54,6 +54,14 @@ class ListedWordsTest {
             周一、三、五 | 135
             every 3 days | unknown
             on demand | unknown
+            Daily except Sunday | unknown
+            Every other Monday | unknown
+            Three times weekly | unknown
+            first Monday monthly | unknown
+            Every Monday | 1
+            每周三次 | 3 a week
+            每周五次 | 5 a week
+            每周三 | 3
             """)
     void readsASchedule(String text, String expected) {
         assertThat(ListedSchedules.read(text)

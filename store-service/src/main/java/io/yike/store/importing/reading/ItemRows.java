@@ -15,6 +15,7 @@ import io.yike.tables.Heading;
 import io.yike.tables.RowFlaw;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.TotalRows;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -30,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class ItemRows {
 
     private static final int NAMES_KEPT = 50_000;
-
-    private static final Pattern TOTAL = Pattern.compile(
-            "(?i)(?:[合总小]计|(?:sub|grand )?totals?(?: geral| general)?|totale|totaal|summe|gesamt|итого|合計)[:：]?");
 
     private static final Pattern GROUPED = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
 
@@ -169,7 +167,7 @@ final class ItemRows {
     private boolean isTotal(TableRow row) {
         String first =
                 row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
-        return TOTAL.matcher(first).matches()
+        return TotalRows.isLabel(first)
                 && Stream.of("sku", "barcode", "name")
                         .allMatch(
                                 field -> row.fields().getOrDefault(field, first).equals(first))

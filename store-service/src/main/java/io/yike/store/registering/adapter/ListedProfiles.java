@@ -5,16 +5,18 @@ import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.store.photos.LicencePhotos;
 import io.yike.store.registering.ImportStores.ListedStore;
-import io.yike.store.registering.ImportStores.UnusableRow;
 import io.yike.store.registering.domain.Claim;
 import io.yike.store.registering.domain.Profile;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.UnusableRow;
 import jakarta.validation.Validator;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -30,8 +32,14 @@ record ListedProfiles(
         JsonMapper json) {
 
     ListedStore ofTable(StoreTable table, TableRow row) {
+        Map<String, String> values = table.values(row);
         return new Listed(
-                this, StoreTable.reference(row), PersonCells.value(row, "name"), before -> table.request(row, before));
+                this,
+                StoreTable.reference(row),
+                PersonCells.value(row, "name"),
+                values,
+                values.keySet(),
+                (before, fields) -> table.request(StoreTable.only(row, fields), before));
     }
 
     ListedStore ofJson(String line) {
@@ -49,19 +57,26 @@ record ListedProfiles(
             throw new UnusableRow("reference", "store_number_missing", "The line has no reference");
         }
         validate(request);
-        return new Listed(this, reference.strip(), request.getName(), _ -> request);
+        return new Listed(this, reference.strip(), request.getName(), Map.of(), Set.of(), (_, _) -> request);
     }
 
     private record Listed(
             ListedProfiles rules,
             String reference,
             @Nullable String name,
-            Function<@Nullable Profile, StoreProfileJson> request)
+            Map<String, String> values,
+            Set<String> appliedFields,
+            BiFunction<@Nullable Profile, Set<String>, StoreProfileJson> request)
             implements ListedStore {
 
         @Override
         public Profile profile(@Nullable UUID storeId, @Nullable Profile before) {
-            return rules.profile(request.apply(before), storeId, before);
+            return rules.profile(request.apply(before, appliedFields), storeId, before);
+        }
+
+        @Override
+        public ListedStore only(Set<String> fields) {
+            return new Listed(rules, reference, name, values, fields, request);
         }
     }
 

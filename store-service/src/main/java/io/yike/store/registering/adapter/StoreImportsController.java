@@ -12,7 +12,6 @@ import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.OpeningHours;
-import io.yike.kit.wire.WireValues;
 import io.yike.memory.MemoryBudget;
 import io.yike.store.StoreSettings;
 import io.yike.store.photos.LicencePhotos;
@@ -20,22 +19,23 @@ import io.yike.store.registering.Editor;
 import io.yike.store.registering.ImportStores;
 import io.yike.store.registering.ImportStores.Imported;
 import io.yike.store.registering.ImportStores.RowEffect;
-import io.yike.store.registering.ImportStores.UnusableRow;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.wire.Wire;
 import io.yike.tables.ReadOptions;
 import io.yike.tables.RowLog;
 import io.yike.tables.TableRow;
-import io.yike.tables.UnreadableTable;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.FileQuestions;
 import io.yike.tables.lists.ImportQuestion.Option;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.ListReader;
+import io.yike.tables.lists.ListReader.Upload;
 import io.yike.tables.lists.UnclearList;
-import io.yike.tables.lists.WholeList;
+import io.yike.tables.lists.UnusableRow;
 import io.yike.travel.Datum;
 import jakarta.validation.Validator;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,6 +62,7 @@ class StoreImportsController implements StoreImportsApi {
     /// The memory of the file as one text and as lines.
     private static final int TEXT_BYTES_PER_BYTE = 5;
 
+    private final ListImports lists;
     private final ImportStores importStores;
     private final StoreAccess access;
     private final StoreSettings settings;
@@ -71,6 +72,7 @@ class StoreImportsController implements StoreImportsApi {
     private final JsonMapper json;
 
     StoreImportsController(
+            ListImports lists,
             ImportStores importStores,
             StoreAccess access,
             StoreSettings settings,
@@ -78,6 +80,7 @@ class StoreImportsController implements StoreImportsApi {
             Validator validator,
             LicencePhotos photos,
             JsonMapper json) {
+        this.lists = lists;
         this.importStores = importStores;
         this.access = access;
         this.settings = settings;
@@ -99,61 +102,62 @@ class StoreImportsController implements StoreImportsApi {
             @Nullable String datum,
             @Nullable String hours,
             Integer radiusMetres,
-            Boolean chainOnly) {
+            Boolean chainOnly,
+            @Nullable String existing) {
         access.requireChain(chainId);
         OpeningHours usualHours = hours == null
                 ? null
                 : ListedHours.read(hours).orElseThrow(() -> malformed("hours", "hours_unclear", "Write 07:00-23:00"));
-        Map<String, String> answers = new HashMap<>();
-        answers.compute("sheet", (_, _) -> sheet);
-        answers.compute("datum", (_, _) -> datum);
-        FileQuestions questions = new FileQuestions(answers, trial);
+        Map<String, String> answers = Upload.answers("sheet", sheet, "datum", datum, "existing", existing);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
         Editor editor = access.editor(chainId);
         var profiles = new ListedProfiles(
                 chainId, editor instanceof Editor.Operator, settings.closesOnHolidaysIn(city), validator, photos, json);
         var report = new StoreImportJson(0, 0, 0, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        try {
-            IMPORTS.run(() -> {
-                MemoryBudget.hold(TEXT_BYTES_PER_BYTE * body.contentLength());
-                ImportStores.Run run = importStores.begin(chainId, editor, trial);
-                String text = new String(body.getContentAsByteArray(), StandardCharsets.UTF_8).replace("\uFEFF", "");
-                if (NDJSON.matcher(text).lookingAt()) {
-                    return readLines(text.lines().limit(StoreTable.MAX_ROWS + 1).toList(), run, profiles, report);
-                }
-                WholeList list = WholeList.read(body.getFilePath(), StoreTable.KIND, options, questions);
-                list.require(options, "No column has the stores' numbers", "storeNumber");
-                var table = new StoreTable(
-                        city, list.table(), chooseDatum(list, questions), usualHours, radiusMetres, chainOnly);
-                return readRows(list, table, run, profiles, report);
-            });
-        } catch (UnreadableTable unreadable) {
-            throw malformed("body", WireValues.wireValue(unreadable.kind()), unreadable.explanation());
-        } catch (UnclearList unclear) {
-            throw malformed(unclear.field(), unclear.code(), String.valueOf(unclear.getMessage()));
-        } catch (IOException disk) {
-            throw new UncheckedIOException(disk);
-        }
+        String list = "stores " + chainId;
+        IMPORTS.run(() -> ListImports.explaining(() -> {
+            MemoryBudget.hold(TEXT_BYTES_PER_BYTE * body.contentLength());
+            String text = new String(body.getContentAsByteArray(), StandardCharsets.UTF_8).replace("\uFEFF", "");
+            if (NDJSON.matcher(text).lookingAt()) {
+                EarlierImports earlier = lists.earlier(list, new FileQuestions(answers, trial));
+                List<String> lines = text.lines().limit(StoreTable.MAX_ROWS + 1).toList();
+                return readLines(lines, importStores.begin(chainId, editor, trial, earlier), profiles, report);
+            }
+            return ListReader.read(
+                    StoreTable.KIND, new Upload(body.getFilePath(), options, answers, trial, ""), file -> {
+                        file.require("No column has the stores' numbers", "storeNumber");
+                        var table = new StoreTable(
+                                city, file.table(), chooseDatum(file), usualHours, radiusMetres, chainOnly);
+                        EarlierImports earlier = lists.earlier(list, file.questions());
+                        ImportStores.Run run = importStores.begin(chainId, editor, trial, earlier);
+                        if (!trial && run.mayAsk()) {
+                            raiseQuestions(file, table, importStores.begin(chainId, editor, true, earlier), profiles);
+                        }
+                        return readRows(file, table, run, profiles, report)
+                                .questions(List.of(
+                                        json.convertValue(file.questions().list(), ImportQuestionJson[].class)));
+                    });
+        }));
         if (!trial && report.getStores().isEmpty()) {
             throw nothingImported(report.getErrors());
         }
-        return ResponseEntity.ok(
-                report.questions(List.of(json.convertValue(questions.list(), ImportQuestionJson[].class))));
+        return ResponseEntity.ok(report);
     }
 
     /// Nothing in a file shows its datum, and a wrong one moves every store by some hundred metres.
-    private Datum chooseDatum(WholeList list, FileQuestions questions) throws UnclearList {
+    private Datum chooseDatum(ListFile list) throws UnclearList {
+        FileQuestions questions = list.questions();
         boolean hasPlaces = Stream.of("latitude", "place").anyMatch(list.table().heading()::has);
         if (!hasPlaces || (city.datum().equals("wgs84") && questions.answer("datum") == null)) {
             return Datum.WGS84;
         }
-        String answer = questions.choose(
+        String answer = questions.ask(
                 "datum",
+                "The datum of the coordinates is unclear",
                 Stream.of(city.datum(), "gcj02", "bd09", "wgs84")
                         .distinct()
                         .map(name -> new Option(name, "", List.of()))
                         .toList());
-        questions.requireAnswer("datum", "required", "The datum of the coordinates is unclear");
         return Wire.datum(answer);
     }
 
@@ -174,8 +178,20 @@ class StoreImportsController implements StoreImportsApi {
         return report;
     }
 
+    /// Each row has its own transaction, so a dry run must find a missing answer first.
+    private static void raiseQuestions(
+            ListFile list, StoreTable table, ImportStores.Run dryRun, ListedProfiles profiles) {
+        for (TableRow row : list.rows()) {
+            try {
+                dryRun.apply(profiles.ofTable(table, row));
+            } catch (UnusableRow _) {
+                // The import itself reports the row.
+            }
+        }
+    }
+
     private StoreImportJson readRows(
-            WholeList list, StoreTable table, ImportStores.Run run, ListedProfiles profiles, StoreImportJson report) {
+            ListFile list, StoreTable table, ImportStores.Run run, ListedProfiles profiles, StoreImportJson report) {
         RowLog log = list.table().log();
         for (TableRow row : list.rows()) {
             try {
@@ -184,7 +200,7 @@ class StoreImportsController implements StoreImportsApi {
                 log.used(row, () -> preview(imported.profile()));
             } catch (UnusableRow unusable) {
                 reject(report, row.line(), unusable);
-                log.skipped(row, unusable.code());
+                log.skipped(row, unusable.reason());
             }
         }
         return report.reading(json.convertValue(list.table().reading(), ItemFileReadingJson.class));
@@ -208,7 +224,7 @@ class StoreImportsController implements StoreImportsApi {
     }
 
     private static void reject(StoreImportJson report, long line, UnusableRow unusable) {
-        report.addErrorsItem(new ImportErrorJson(line, unusable.code())
+        report.addErrorsItem(new ImportErrorJson(line, unusable.reason())
                 .field(unusable.field())
                 .message(unusable.getMessage()));
     }

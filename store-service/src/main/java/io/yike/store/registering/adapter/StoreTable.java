@@ -5,7 +5,6 @@ import io.yike.contracts.store.model.ReachJson;
 import io.yike.contracts.store.model.StoreProfileJson;
 import io.yike.facts.CityFacts;
 import io.yike.kit.time.OpeningHours;
-import io.yike.store.registering.ImportStores.UnusableRow;
 import io.yike.store.registering.domain.Licence;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.registering.wire.ProfileWire;
@@ -17,8 +16,10 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
 import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.Hint;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.PersonCells;
-import io.yike.tables.lists.WholeList;
+import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.lists.WordFile;
 import io.yike.tables.lists.YesOrNo;
 import io.yike.travel.Datum;
@@ -26,9 +27,11 @@ import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,11 +47,29 @@ record StoreTable(
     static final int MAX_ROWS = 5_000;
 
     private static final Map<String, Hint> HINTS = Hint.read(StoreTable.class, "words.txt");
-    static final WholeList.Kind KIND = new WholeList.Kind(
-            new Columns(Objects.requireNonNull(
-                    WordFile.read(StoreTable.class, "words.txt").get("headings"))),
-            StoreTable::chooseColumns,
-            MAX_ROWS);
+    static final ListLayout KIND = new ListLayout() {
+        private final Columns fields = new Columns(Objects.requireNonNull(
+                WordFile.read(StoreTable.class, "words.txt").get("headings")));
+
+        @Override
+        public Columns fields() {
+            return fields;
+        }
+
+        @Override
+        public void chooseColumns(ColumnChoice choice) {
+            StoreTable.chooseColumns(choice);
+        }
+
+        @Override
+        public int maxRows() {
+            return MAX_ROWS;
+        }
+    };
+
+    /// The columns that form one value together with another.
+    private static final Map<String, String> PARTS =
+            Map.of("latitude", "place", "longitude", "place", "opens", "hours", "closes", "hours");
 
     private static final double MOST = 0.5;
 
@@ -94,6 +115,31 @@ record StoreTable(
         }
         return PersonCells.repairCode(cell)
                 .orElseThrow(() -> new UnusableRow("reference", "code_mangled", "A spreadsheet has cut the number"));
+    }
+
+    /// Returns the row's values by field, in a form that does not depend on how the file writes them.
+    Map<String, String> values(TableRow row) {
+        Map<String, String> values = new HashMap<>();
+        row.fields().keySet().forEach(field -> cell(row, field).ifPresent(cell -> values.put(field, cell)));
+        values.keySet().removeAll(PARTS.keySet());
+        values.put("storeNumber", reference(row));
+        values.computeIfPresent("phone", (_, cell) -> phone(cell));
+        values.computeIfPresent(
+                "radiusMetres", (_, cell) -> String.valueOf(reach(cell).getRadiusMetres()));
+        point(row)
+                .ifPresent(
+                        at -> values.put("place", String.format(Locale.ROOT, "%.6f, %.6f", at.getLat(), at.getLng())));
+        hours(row).ifPresent(read -> values.put("hours", ListedHours.text(read)));
+        for (String field : List.of("chainOnly", "autoAccept")) {
+            flag(row, field).ifPresent(isSet -> values.put(field, isSet.toString()));
+        }
+        return values;
+    }
+
+    /// Returns a row with its number, and only these of its [#values].
+    static TableRow only(TableRow row, Set<String> fields) {
+        return ListFile.only(
+                row, field -> field.equals("storeNumber") || fields.contains(PARTS.getOrDefault(field, field)));
     }
 
     /// Returns the request that would register or edit the row's store.
@@ -150,10 +196,7 @@ record StoreTable(
     }
 
     private String phone(String cell) {
-        return Stream.concat(
-                        Stream.of(cell), Stream.of(cell.split("[/;,、；，]", 2)).limit(1))
-                .flatMap(text -> PersonCells.repairCode(text).flatMap(city.phoneNumbers()::toE164).stream())
-                .findFirst()
+        return PersonCells.phone(cell, city.phoneNumbers()::toE164)
                 .orElseThrow(() -> new UnusableRow("phone", "phone_invalid", "The phone number cannot exist"));
     }
 

@@ -1,0 +1,201 @@
+package io.yike.tables.lists;
+
+import io.yike.memory.MemoryBudget;
+import io.yike.tables.Cells;
+import io.yike.tables.lists.ImportQuestion.Example;
+import io.yike.tables.lists.ImportQuestion.Option;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
+import org.springframework.jdbc.core.RowCallbackHandler;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// What earlier imports of one list said about each record, so that an old file does not undo a later decision. Only
+/// keyed hashes are stored. Not thread-safe.
+///
+/// A row's key is the text by which the same row is recognised in the next file.
+public final class EarlierImports {
+
+    /// The question about records that no import has set.
+    public static final String QUESTION = "existing";
+
+    private static final int BYTES_PER_ENTRY = 200;
+    private static final int LONGEST_EXAMPLE = 80;
+
+    private final JdbcClient jdbc;
+    private final String list;
+    private final FileQuestions questions;
+    private final Mac hmac;
+
+    /// Empty for a row whose record was erased.
+    private final Map<UUID, Optional<String>> recordByRow = new HashMap<>();
+
+    private final Map<String, byte[]> hashesByRecord = new HashMap<>();
+    private final Map<UUID, String> unsavedRows = new HashMap<>();
+    private final Map<String, byte[]> unsavedRecords = new HashMap<>();
+
+    private final List<Example> conflicts = new ArrayList<>();
+    private boolean replacesExisting;
+
+    EarlierImports(JdbcClient jdbc, String list, FileQuestions questions) {
+        this.jdbc = jdbc;
+        this.list = list;
+        this.questions = questions;
+        this.hmac = HmacUtils.getInitializedMac(
+                HmacAlgorithms.HMAC_SHA_256,
+                jdbc.sql("SELECT uuid_send(secret) FROM import_secret")
+                        .query(byte[].class)
+                        .single());
+        load(
+                "SELECT row_hash, record_id FROM imported_row",
+                row -> recordByRow.put(row.getObject(1, UUID.class), Optional.ofNullable(row.getString(2))));
+        load(
+                "SELECT record_id, hashes FROM imported_record",
+                row -> hashesByRecord.put(row.getString(1), row.getBytes(2)));
+    }
+
+    private void load(String select, RowCallbackHandler reader) {
+        jdbc.sql(select + " WHERE list = ?").param(list).query((RowCallbackHandler) row -> {
+            MemoryBudget.hold(BYTES_PER_ENTRY);
+            reader.processRow(row);
+        });
+    }
+
+    /// Whether an earlier file had the row. If its record cannot be found now, it has been erased or removed.
+    public boolean had(String key) {
+        return recordByRow.containsKey(hash(key));
+    }
+
+    /// Returns the id of the record that the row was, even if the record has been renamed since.
+    public Optional<String> find(String key) {
+        return recordByRow.getOrDefault(hash(key), Optional.empty());
+    }
+
+    /// Whether an import has set the record.
+    public boolean knows(Object recordId) {
+        return hashesByRecord.containsKey(recordId.toString());
+    }
+
+    /// Returns the fields in which a row changes its record: those whose value in the file has changed since the last
+    /// import. If no import has set the record, the user is asked.
+    ///
+    /// @param name shows the record in the question
+    /// @param listed the row's values by field, without empty ones
+    /// @param differs whether the record has another value in a field
+    /// @throws UnclearList if the question needs an answer
+    public Set<String> changes(Object recordId, String name, Map<String, String> listed, Predicate<String> differs)
+            throws UnclearList {
+        Map<Long, Long> said = unpack(recordId.toString());
+        Set<String> changes = new HashSet<>(listed.keySet());
+        changes.removeIf(
+                field -> Objects.equals(said.get(shortHash(field)), shortHash(field + ' ' + listed.get(field))));
+        changes.removeIf(differs.negate());
+        if (changes.isEmpty() || knows(recordId)) {
+            return changes;
+        }
+        if (conflicts.size() < ExampleRows.SHOWN) {
+            String values = changes.stream().sorted().map(listed::get).collect(Collectors.joining(" · "));
+            conflicts.add(new Example(Cells.cut(name, LONGEST_EXAMPLE), Cells.cut(values, LONGEST_EXAMPLE)));
+            if (conflicts.size() == 1) {
+                ask();
+            }
+        }
+        return replacesExisting ? changes : Set.of();
+    }
+
+    private void ask() throws UnclearList {
+        List<Option> options = List.of(new Option("keep", "", List.of()), new Option("replace", "", conflicts));
+        replacesExisting = questions
+                .ask(QUESTION, "The file differs from records that no import has set", options)
+                .equals("replace");
+    }
+
+    /// Notes what a row said, also in the fields that it has not changed. Other fields keep their earlier values.
+    public void remember(String key, Object recordId, Map<String, String> listed) {
+        String id = recordId.toString();
+        if (!find(key).equals(Optional.of(id))) {
+            unsavedRows.put(hash(key), id);
+        }
+        Map<Long, Long> before = unpack(id);
+        Map<Long, Long> said = new HashMap<>(before);
+        listed.forEach((field, value) -> said.put(shortHash(field), shortHash(field + ' ' + value)));
+        if (!knows(id) || !said.equals(before)) {
+            ByteBuffer hashes = ByteBuffer.allocate(2 * Long.BYTES * said.size());
+            said.forEach((field, value) -> hashes.putLong(field).putLong(value));
+            unsavedRecords.put(id, hashes.array());
+        }
+    }
+
+    /// Stores what was noted, in the transaction that changes the records.
+    public void save() {
+        if (unsavedRows.isEmpty() && unsavedRecords.isEmpty()) {
+            return;
+        }
+        jdbc.sql("""
+                WITH rows AS (
+                    INSERT INTO imported_row SELECT :list, * FROM unnest(:rows::uuid[], :ofRows::text[])
+                    ON CONFLICT (list, row_hash) DO UPDATE SET record_id = excluded.record_id)
+                INSERT INTO imported_record SELECT :list, * FROM unnest(:records::text[], :hashes::bytea[])
+                ON CONFLICT (list, record_id) DO UPDATE SET hashes = excluded.hashes
+                """)
+                .param("list", list)
+                .param("rows", unsavedRows.keySet().toArray(UUID[]::new))
+                .param("ofRows", unsavedRows.values().toArray(String[]::new))
+                .param("records", unsavedRecords.keySet().toArray(String[]::new))
+                .param("hashes", unsavedRecords.values().toArray(byte[][]::new))
+                .update();
+        unsavedRows.clear();
+        unsavedRecords.clear();
+    }
+
+    /// Erases what imports said about these people. Their rows stay recognisable, so that no file brings them back.
+    public static void erase(JdbcClient jdbc, Collection<UUID> recordIds) {
+        jdbc.sql("""
+                WITH rows AS (UPDATE imported_row SET record_id = NULL WHERE record_id = ANY (:ids))
+                DELETE FROM imported_record WHERE record_id = ANY (:ids)
+                """)
+                .param("ids", recordIds.stream().map(UUID::toString).toArray(String[]::new))
+                .update();
+    }
+
+    /// Follows a record to its new id.
+    public static void move(JdbcClient jdbc, UUID from, UUID to) {
+        jdbc.sql("""
+                WITH rows AS (UPDATE imported_row SET record_id = :to WHERE record_id = :from),
+                     moved AS (DELETE FROM imported_record WHERE record_id = :from RETURNING list, hashes)
+                INSERT INTO imported_record SELECT list, :to, hashes FROM moved ON CONFLICT DO NOTHING
+                """).param("from", from.toString()).param("to", to.toString()).update();
+    }
+
+    private Map<Long, Long> unpack(String recordId) {
+        Map<Long, Long> said = new HashMap<>();
+        ByteBuffer hashes = ByteBuffer.wrap(hashesByRecord.getOrDefault(recordId, new byte[0]));
+        while (hashes.hasRemaining()) {
+            said.put(hashes.getLong(), hashes.getLong());
+        }
+        return said;
+    }
+
+    private UUID hash(String text) {
+        ByteBuffer hash = ByteBuffer.wrap(hmac.doFinal((list + '\n' + text).getBytes(StandardCharsets.UTF_8)));
+        return new UUID(hash.getLong(), hash.getLong());
+    }
+
+    private long shortHash(String text) {
+        return hash(text).getMostSignificantBits();
+    }
+}
