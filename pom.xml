@@ -121,6 +121,8 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
     <lit-html.version>3.3.2</lit-html.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <playwright.version>1.66.1</playwright.version>
     <axe.version>4.11.3</axe.version>
@@ -166,6 +168,11 @@
         <version>${spring-cloud.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.checkerframework</groupId>
+        <artifactId>checker-qual</artifactId>
+        <version>${checker-qual.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -796,6 +803,12 @@
                 <groupId>com.google.errorprone</groupId>
                 <artifactId>error_prone_core</artifactId>
                 <version>${error-prone.version}</version>
+              </dependency>
+              <dependency>
+                <!-- Error Prone needs a later version than OpenAPI Generator, which shares this plugin in "contracts". -->
+                <groupId>org.commonmark</groupId>
+                <artifactId>commonmark</artifactId>
+                <version>${commonmark.version}</version>
               </dependency>
               <dependency>
                 <groupId>com.uber.nullaway</groupId>

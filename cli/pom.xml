@@ -66,7 +66,6 @@
       <!-- Annotations on classes of the PostgreSQL driver; javac warns where it cannot find them. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

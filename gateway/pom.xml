@@ -13,10 +13,6 @@
   <artifactId>gateway</artifactId>
   <name>Yike gateway</name>
 
-  <properties>
-    <commonmark.version>0.33.0</commonmark.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -42,7 +42,6 @@
       <!-- Annotations on classes of the PostgreSQL driver; javac warns if it cannot find them. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -36,7 +36,6 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <!-- Only for its Redis programs, which are static on Linux and need only the system library on macOS. -->

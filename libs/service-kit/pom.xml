@@ -62,7 +62,6 @@
       <!-- Annotations on classes of the PostgreSQL driver and of Spring Cloud; javac warns where it cannot find them. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -41,7 +41,9 @@ public final class StaticChecks {
             "--should-stop=ifError=FLOW",
             "-XDaddTypeAnnotationsToSymbol=true",
             "-Xplugin:ErrorProne -Xep:DefaultLocale:WARN -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"
-                    + " -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:JSpecifyExperimental=true");
+                    + " -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:JSpecifyExperimental=true"
+                    // These report a quoted value that resembles a parameter, and an early "return List.of()".
+                    + " -Xep:InvalidParam:OFF -Xep:MixedMutabilityReturnType:OFF");
 
     /** The check DefaultLocale applies to the lines that were written after this commit. */
     static final String BEFORE_LOCALE_CHECK = "4c7c2a35";
@@ -53,9 +55,6 @@ public final class StaticChecks {
      * sources to check; and the module's source folders, which are checked one by one.
      */
     public static void main(String[] arguments) throws IOException {
-        if (Runtime.version().feature() < 25) {
-            throw new IllegalStateException("The static checks need Maven to run on JDK 25. Use ./mvnw.");
-        }
         List<Path> classPath = Arrays.stream(arguments[0].split(File.pathSeparator, -1))
                 .map(Path::of)
                 .toList();

@@ -74,8 +74,12 @@ class SmtpSenderTest {
     }
 
     @Test
-    void neverFallsBackToPlainText() {
-        assertFailed(send(SMTP.getSmtp().getPort(), "", "right", LONG_TIMEOUT), "STARTTLS", false);
+    void neverFallsBackToPlainText() throws IOException {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.startVirtualThread(() -> reply(server, "EHLO", "250 No extensions"));
+
+            assertFailed(send(server.getLocalPort(), "", "right", LONG_TIMEOUT), "STARTTLS", false);
+        }
     }
 
     @Test
