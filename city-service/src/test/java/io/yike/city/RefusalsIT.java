@@ -243,6 +243,16 @@ class RefusalsIT extends CityTestBase {
     }
 
     @Test
+    void refusesAnUnknownCoordinateSystem() {
+        String file = "name,lat,lng,crs\nKiosk,31.2,121.4,EPSG:4301\n";
+
+        assertThat(city.operator()
+                        .post("/v1/space-imports?datum=wgs84", file, "text/csv")
+                        .text("/fields/0/code"))
+                .isEqualTo("grid_unknown");
+    }
+
+    @Test
     void refusesUnreadableOversizedAndEmptyImportFiles() {
         ApiClient operator = city.operator();
         for (String path :

@@ -4,7 +4,9 @@ import io.yike.kit.compute.LongComputation;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.tables.lists.ListImports;
+import io.yike.kit.wire.WireValues;
+import io.yike.tables.UnreadableTable;
+import io.yike.tables.lists.UnclearList;
 import io.yike.tables.places.DatumChoice;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +17,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import org.springframework.core.io.Resource;
 
@@ -35,7 +38,15 @@ public final class Uploads {
     /// Parses an upload. An unreadable table results in 400 `malformed_request`.
     public static <T> T read(Resource body, FileParser<T> parser) {
         try {
-            return ListImports.explaining(() -> parser.read(body.getFilePath()));
+            return parser.read(body.getFilePath());
+        } catch (UnreadableTable unreadable) {
+            var cause = new FieldProblem("body", WireValues.wireValue(unreadable.kind()), unreadable.explanation());
+            throw new ProblemException(
+                    new Problem(400, "malformed_request", "The request is malformed", null, List.of(cause), null));
+        } catch (UnclearList unclear) {
+            throw new ProblemException(Problem.malformed(unclear.field(), unclear.code(), unclear.getMessage()));
+        } catch (IOException disk) {
+            throw new UncheckedIOException(disk);
         } catch (DatumChoice.DatumMissing missing) {
             throw Refusals.malformed("datum", "required", "wgs84, gcj02 or bd09");
         } catch (DatumChoice.DatumConflict conflict) {
