@@ -128,14 +128,14 @@ public class ImportCouriers {
             if (same.isPresent()) {
                 return same.get();
             }
+            if (listed.phone() != null && known(listed.phone()).isEmpty() && phonesInFleets.contains(listed.phone())) {
+                throw new UnusableRow("courier_in_fleet");
+            }
             List<Courier> matches = matches(listed);
             if (matches.size() > 1) {
                 throw new UnusableRow("courier_unclear");
             }
             if (matches.isEmpty()) {
-                if (listed.phone() != null && phonesInFleets.contains(listed.phone())) {
-                    throw new UnusableRow("courier_in_fleet");
-                }
                 if (earlier.had(key(listed))) {
                     throw new UnusableRow("removed_since");
                 }
