@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,49 @@ class ChainCatalogueIT {
         assertThat(shelf(first)).containsExactly("A1 Milk 1050 5", "A2 Tea 620 1");
         assertThat(shelf(second)).containsExactly("A1 Milk 1050 6", "A2 Tea 620 2");
         assertThat(result.at("/unknownBranches/0").asString()).isEqualTo("009");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s库存", "库存%s", "%s Stock", "库存 %s"})
+    void readsAStockColumnWhereverItsHeadingNamesTheBranch(String heading) {
+        UUID first = branch("001");
+        UUID second = branch("002");
+        String headings = Stream.of("001", "002", "101").map(heading::formatted).collect(Collectors.joining(","));
+
+        JsonNode result =
+                importFile("", "Item number,Name,Price," + headings + "\nA1,Milk,10.50,5,6,7\nA2,Tea,6.20,1,2,3\n");
+
+        assertThat(shelf(first)).containsExactly("A1 Milk 1050 5", "A2 Tea 620 1");
+        assertThat(shelf(second)).containsExactly("A1 Milk 1050 6", "A2 Tea 620 2");
+        assertThat(result.path("unknownBranches")).hasSize(1);
+    }
+
+    @Test
+    void refusesColumnsThatAreHeadedByABranchAlone() {
+        UUID store = branch("E1");
+        branch("W2");
+
+        ApiResponse refused =
+                chain.post(path + "/imports", "Item number,Name,Price,E1,W2\nA1,Milk,10.50,5,6\n", "text/csv");
+
+        assertThat(refused.text("/fields/0/code")).isEqualTo("branch_heading_unclear");
+        assertThat(shelf(store)).isEmpty();
+    }
+
+    @Test
+    void givesNoBranchTheLastPriceOfAnUnrecognisedBranchColumn() {
+        UUID store = branch("001");
+
+        JsonNode result = importFile("", """
+                Where,Item number,Name,Price
+                East,A1,Rice,60.00
+                East,A2,Tea,6.20
+                West,A1,Rice,66.00
+                West,A2,Tea,6.20
+                """);
+
+        assertThat(result.path("errors").findValuesAsString("code")).containsOnly("several_prices");
+        assertThat(shelf(store)).containsExactly("A2 Tea 620 0");
     }
 
     @Test

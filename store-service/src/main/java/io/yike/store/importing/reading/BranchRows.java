@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -80,6 +82,7 @@ final class BranchRows implements Catalogue {
         if (commonRows > MAX_COMMON_ROWS) {
             throw new ImportLines.Malformed("body", "too_large", "More than 100,000 rows have no branch");
         }
+        markSeveralPrices();
         // An unreadable row may belong to any store, but is no reason to touch one.
         boolean coversAll = common.stream().anyMatch(row -> row.flaw() == null);
         this.covered = stores.stream()
@@ -118,6 +121,29 @@ final class BranchRows implements Catalogue {
         }
         keys(row).forEach(key -> commonByKey.put(key, common.size()));
         common.add(new TableRow(row.line(), row.cells(), fields, row.flaw(), row.exact()).held());
+    }
+
+    /// An item with several prices for all stores suggests a column of branches that was not recognised.
+    private void markSeveralPrices() {
+        Function<TableRow, String> item = row -> keys(row).collect(Collectors.joining("\n"));
+        Map<String, String> firstPrices = new HashMap<>();
+        Set<String> unclear = new HashSet<>();
+        for (TableRow row : common) {
+            String price = row.fields().get("price");
+            if (price != null
+                    && !firstPrices.computeIfAbsent(item.apply(row), _ -> price).equals(price)) {
+                unclear.add(item.apply(row));
+            }
+        }
+        unclear.remove("");
+        common.replaceAll(row -> {
+            if (unclear.isEmpty() || !unclear.contains(item.apply(row))) {
+                return row;
+            }
+            Map<String, String> fields = new HashMap<>(row.fields());
+            fields.put(LineFields.SEVERAL_PRICES, "true");
+            return new TableRow(row.line(), row.cells(), fields, row.flaw(), row.exact());
+        });
     }
 
     /// A failed formula such as `#N/A` is an unknown branch, and not all of them.

@@ -49,12 +49,32 @@ public record CatalogueFile(
     public Catalogue openTable() throws IOException {
         ItemTable table = open(options);
         try {
+            refuseColumnsOfBranches(table.layout());
             return table.layout().branches().names().isEmpty()
                     ? new BranchRows(stores, BranchRows.table(table, options))
                     : new BranchColumns(this, table);
         } catch (IOException | RuntimeException failure) {
             table.close();
             throw failure;
+        }
+    }
+
+    /// A heading that is only a branch's number or name does not say whether the column has its stock or its prices.
+    private void refuseColumnsOfBranches(ListLayout layout) throws Malformed {
+        BranchNames names = new BranchNames(stores);
+        List<String> assigned = options.options().columns();
+        List<String> headings = layout.named().texts();
+        for (int place = 0; place < headings.size(); place++) {
+            boolean isIgnored = place < assigned.size() && assigned.get(place).equals("ignore");
+            if (!isIgnored
+                    && !layout.places().containsValue(place)
+                    && names.find(headings.get(place)).isPresent()) {
+                throw new Malformed(
+                        "body",
+                        "branch_heading_unclear",
+                        "The heading \"%1$s\" names only a branch. If the column has its stock, write \"Stock %1$s\""
+                                .formatted(headings.get(place)));
+            }
         }
     }
 

@@ -43,6 +43,9 @@ final class LineFields {
     /// Marks a row whose stock figure does not apply. Its item is not one without a count.
     static final String DISCARDED_STOCK = "discardedStock";
 
+    /// Marks a row for all branches whose item has another price in another such row.
+    static final String SEVERAL_PRICES = "severalPrices";
+
     private static final Pattern SKU = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,63}");
     private static final Pattern PICTURE = Pattern.compile("https://\\S+|[A-Za-z0-9._/-]*");
     private static final Pattern BARCODE = Pattern.compile("[0-9]{4,14}");
@@ -124,6 +127,9 @@ final class LineFields {
         try {
             String sku = sku();
             String name = fields.get("name");
+            if (fields.containsKey(SEVERAL_PRICES)) {
+                throw new InvalidField("price", "several_prices");
+            }
             Money price = price();
             List<String> barcodes = barcodes("barcode");
             BigDecimal onHand = onHand();
