@@ -503,6 +503,7 @@ paths:
         - {name: descriptions, in: query, description: 'Whether to `publish` the descriptions to residents, without their HTML, or to `skip` them. Default: `skip`, because they can hold staff notes.', schema: {type: string, pattern: '^(publish|skip)$'}}
         - {name: dateOrder, in: query, description: 'Whether a date such as `01/02/2027` begins with the `day` or the `month`. Required if both fit all dates of the file.', schema: {type: string, pattern: '^(day|month)$'}}
         - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
+        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
       requestBody:
         required: true
         content:

@@ -80,6 +80,7 @@ paths:
         - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
         - {name: newPhone, in: query, description: 'Whether a known name with a new phone number is the `same` courier or an `other`. Required if the file has one, and lacks the former number.', schema: {type: string, maxLength: 20}}
         - {name: otherVehicle, in: query, description: 'The kind of vehicle that unknown words mean, such as `e_bike`, or `none` to leave them out. Required if the file has any.', schema: {type: string, maxLength: 20}}
+        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
       requestBody:
         required: true
         content:

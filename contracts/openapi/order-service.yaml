@@ -2766,13 +2766,16 @@ paths:
         Allowed for operators and the paying office. The columns are `name` (required), `reference`, `phone`, `household`, `subsidy` in major units, `first`
         and `residentId`, under these or their usual names. A row updates the member with its `residentId`, else the one with its name and its
         `reference`, `phone` or `household`. Other rows add members. A row that may mean a member of the same name with another phone or household
-        is rejected as `member_unclear`. The id of an erased resident is ignored. An empty cell changes nothing, so importing a file again has no effect. The limits are 20,000 rows and 8 MB.
+        is rejected as `member_unclear`. The id of an erased resident is ignored. An empty cell changes nothing, and neither does a value that the last import had too. The row of a member who was erased or removed by hand after an import is skipped as `removed_since`. The limits are 20,000 rows and 8 MB.
       parameters:
         - {name: trial, in: query, description: 'Dry run: validates the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
         - {name: removeAbsent, in: query, description: 'Whether to remove the members that the file does not list. Default: false.', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
+        - {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all sheets with the same headings. Default: the sheet that fits best.', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
+        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
       requestBody:
         required: true
         content:
@@ -2791,7 +2794,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MemberImport'}
-              example: {added: 1, changed: 0, unchanged: 0, absent: 0, rejected: 0, subsidy: {amount: 700, currency: CNY}, reading: {encoding: UTF-8, encodings: [UTF-8], decimalMark: point, headingLine: 1, fields: [name], columns: [], sampleRows: [], skippedCount: 0, skippedRows: []}}
+              example: {added: 1, changed: 0, unchanged: 0, absent: 0, rejected: 0, subsidy: {amount: 700, currency: CNY}, questions: [], reading: {encoding: UTF-8, encodings: [UTF-8], decimalMark: point, headingLine: 1, fields: [name], columns: [], sampleRows: [], skippedCount: 0, skippedRows: []}}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -5629,15 +5632,39 @@ components:
         nextCursor: {type: string, description: The cursor of the next page. Absent on the last page.}
     MemberImport:
       type: object
-      required: [added, changed, unchanged, absent, rejected, subsidy, reading]
+      required: [added, changed, unchanged, absent, rejected, subsidy, questions, reading]
       properties:
-        added: {type: integer, format: int32, description: 'Rows that add a member, or bring a removed one back.'}
+        added: {type: integer, format: int32, description: 'Rows that add a member, or bring back one whom `removeAbsent` has removed.'}
         changed: {type: integer, format: int32, description: Rows that change a member.}
         unchanged: {type: integer, format: int32, description: Rows that change nothing.}
         absent: {type: integer, format: int32, description: Current members that no usable row lists.}
         rejected: {type: integer, format: int32, description: 'Rows with an error. `reading.skippedRows` gives the reason: `unreadable`, `name_missing`, `text_too_long`, `code_mangled`, `phone_invalid`, `subsidy_invalid`, `currency_other`, `first_invalid`, `resident_invalid`, `member_twice`, `member_unclear` or `reference_taken`.'}
         subsidy: {$ref: '#/components/schemas/Money', description: The sum of the subsidies of the listed members for one period.}
+        questions: {type: array, items: {$ref: '#/components/schemas/MemberImportQuestion'}, description: 'What the file leaves open, with the answers of the request.'}
         reading: {$ref: '#/components/schemas/TableReading'}
+    MemberImportQuestion:
+      type: object
+      description: Something about a file that only the user can decide.
+      required: [parameter, options]
+      properties:
+        parameter: {type: string, description: 'The query parameter that takes the answer.'}
+        options: {type: array, items: {$ref: '#/components/schemas/MemberImportOption'}, description: 'The possible answers. A dry run without an answer assumes the first.'}
+        answer: {type: string, description: 'The value of the parameter in the request.'}
+    MemberImportOption:
+      type: object
+      description: A possible answer to a question about a file.
+      required: [value, label, examples]
+      properties:
+        value: {type: string, description: 'The value for the parameter.'}
+        label: {type: string, description: 'The name of the sheet, or the value of the cell.'}
+        examples: {type: array, items: {$ref: '#/components/schemas/MemberImportExample'}, description: 'Up to three rows of the file.'}
+    MemberImportExample:
+      type: object
+      description: A row that an answer applies to.
+      required: [name, value]
+      properties:
+        name: {type: string, description: 'The name in the row.'}
+        value: {type: string, description: 'The cell that the question is about.'}
     ProgrammeUse:
       type: object
       required: [orderId, state, dueAt, placedAt, namedBy, pieces, subsidy, memberPays]

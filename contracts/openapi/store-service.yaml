@@ -377,6 +377,7 @@ paths:
         - {name: radiusMetres, in: query, description: 'The delivery radius of new stores whose row in a table has none, in metres. Default: 3000.', schema: {type: integer, format: int32, minimum: 50, maximum: 20000, default: 3000}}
         - {name: chainOnly, in: query, description: 'The value of `chainOnly` for new stores whose row in a table has none. Default: false.', schema: {type: boolean, default: false}}
         - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
+        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
       requestBody:
         required: true
         content:

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.ListImportRules;
 import io.yike.kit.testing.Tokens;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -195,7 +197,7 @@ class ProgrammeMembersIT extends ProgrammeJourney {
         assertThat(linkedAfterImport(programmeId, "13800000002")).isEqualTo(accountId);
         assertThat(linkedAfterImport(programmeId, "")).isEqualTo(accountId);
         assertThat(linkedAfterImport(programmeId, "13800000009")).isEqualTo(strangerId);
-        expect(204, asPlatform().delete(members(programmeId) + "/" + strangerId));
+        expect(200, upload(programmeId, "removeAbsent=true", "姓名\n周平\n"));
         assertThat(linkedAfterImport(programmeId, "")).isNotIn(strangerId, accountId);
     }
 
@@ -258,6 +260,89 @@ class ProgrammeMembersIT extends ProgrammeJourney {
         assertThat(upload(programmeId, "", list).text("/added")).isEqualTo("1");
         assertThat(upload(programmeId, "", list).text("/unchanged")).isEqualTo("1");
         assertThat(member(programmeId, "王秀兰").path("residentId").asString()).isNotEqualTo(accountId.toString());
+    }
+
+    @Test
+    void anOldListBringsBackNoErasedMember() {
+        UUID programmeId = programme(meals());
+        accounts("\"+8613800000001\": \"" + accountId + "\"");
+        upload(programmeId, "", LIST);
+        expect(201, asOperator().post("/v1/erasures", Map.of("residentId", accountId)));
+
+        JsonNode again =
+                expect(200, upload(programmeId, "removeAbsent=true", LIST)).json();
+
+        assertThat(again.at("/reading/skippedRows").findValuesAsString("reason"))
+                .contains("removed_since");
+        assertThat(byName(programmeId)).containsOnlyKeys("陈德福", "赵桂芳");
+    }
+
+    @Test
+    void asksBeforeItChangesAMemberWhoWasTypedIn() {
+        UUID programmeId = programme(meals());
+        enrol(programmeId, accountId, wang());
+        String list = "name,subsidy\n王秀兰,99\n";
+
+        assertThat(upload(programmeId, "", list).text("/fields/0/field")).isEqualTo("existing");
+        assertThat(upload(programmeId, "existing=replace", list).text("/changed"))
+                .isEqualTo("1");
+        assertThat(fen(member(programmeId, "王秀兰"), "subsidy")).isEqualTo(9900);
+    }
+
+    @Test
+    void leavesRowsOutByAColumn() {
+        UUID programmeId = programme(meals());
+        String list = "name,moved away\nAna,\nRui,Yes\nEva,yes\n";
+        String columns = "columns=auto,rowChoice";
+
+        assertThat(upload(programmeId, columns, list).text("/fields/0/field")).isEqualTo("rows");
+        expect(400, upload(programmeId, "rows=except:Yes", list));
+        assertThat(upload(programmeId, columns + "&trial=true&rows=only:Yes", list)
+                        .text("/added"))
+                .isEqualTo("2");
+        expect(200, upload(programmeId, columns + "&rows=except:Yes", list));
+
+        assertThat(byName(programmeId)).containsOnlyKeys("Ana");
+    }
+
+    @Nested
+    class Rules implements ListImportRules {
+
+        private UUID programmeId = new UUID(0, 0);
+
+        @BeforeEach
+        void createProgramme() {
+            programmeId = programme(meals());
+        }
+
+        @Override
+        public List<String> lines() {
+            return List.of("name,household,subsidy", "Ana Silva,3-201,7.50", "Rui Costa,5-102,4");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of("7.50", "8.25");
+        }
+
+        @Override
+        public ApiResponse upload(boolean isDryRun, String file) {
+            return ProgrammeMembersIT.this.upload(programmeId, "trial=" + isDryRun, file);
+        }
+
+        @Override
+        public Object stored() {
+            return byName(programmeId);
+        }
+
+        @Override
+        public void decideByHand() {
+            Function<String, String> path = name -> members(programmeId) + "/"
+                    + member(programmeId, name).path("residentId").asString();
+            expect(204, asPlatform().delete(path.apply("Rui Costa")));
+            var edit = Map.of("name", "Ana Silva Reis", "subsidy", Map.of("amount", 100, "currency", "CNY"));
+            expect(200, asPlatform().put(path.apply("Ana Silva"), edit));
+        }
     }
 
     private UUID linkedAfterImport(UUID programmeId, String phone) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The columns that an import reads, each with the headings that people and point-of-sale systems use for it. Matching
@@ -144,6 +145,12 @@ public final class Columns {
     /// has `840`, `1.250` is read as 1250.
     public Columns withCounts(String... columns) {
         return new Columns(byName, keywordRules, fields, numbers, Set.of(columns), dialects);
+    }
+
+    /// Returns a copy with a field that no heading names, and that only a user can assign.
+    public Columns withField(String field) {
+        List<String> all = Stream.concat(fields.stream(), Stream.of(field)).toList();
+        return new Columns(byName, keywordRules, all, numbers, counts, dialects);
     }
 
     /// Returns a copy that reads a header row in the first of these dialects that matches it.

@@ -3,6 +3,7 @@ package io.yike.tables;
 import io.yike.tables.TableReading.SampleRow;
 import io.yike.tables.TableReading.SkippedRow;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,8 +21,8 @@ public final class RowLog {
 
     private final List<SampleRow> samples = new ArrayList<>();
     private final NavigableMap<Long, SkippedRow> skipped = new TreeMap<>();
+    private final Map<String, Long> countByReason = new HashMap<>();
     private int nonAscii;
-    private long skippedCount;
 
     RowLog() {}
 
@@ -54,7 +55,7 @@ public final class RowLog {
     }
 
     void skipped(long line, List<String> cells, String reason) {
-        skippedCount++;
+        countByReason.merge(reason, 1L, Long::sum);
         if (skipped.size() < MAX_SKIPPED_ROWS || line < skipped.lastKey()) {
             String text = cells.stream().filter(cell -> !cell.isEmpty()).collect(Collectors.joining(" · "));
             skipped.put(line, new SkippedRow(line, reason, shortened(text)));
@@ -73,7 +74,12 @@ public final class RowLog {
     }
 
     long skippedCount() {
-        return skippedCount;
+        return countByReason.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /// Counts the rows that were left out for a reason.
+    public long skippedCount(String reason) {
+        return countByReason.getOrDefault(reason, 0L);
     }
 
     List<SkippedRow> skippedRows() {

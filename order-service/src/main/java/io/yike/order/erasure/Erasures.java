@@ -10,6 +10,7 @@ import io.yike.kit.jdbc.Row;
 import io.yike.kit.jdbc.StatementTimeout;
 import io.yike.kit.json.StoredJson;
 import io.yike.order.erasure.Erasure.State;
+import io.yike.tables.lists.EarlierImports;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
@@ -137,9 +138,12 @@ public class Erasures {
         jdbc.sql("""
                 delete from invoice_request where order_id = any(:orders)
                 """).param("orders", ids).update();
-        jdbc.sql("delete from programme_member where resident_id = :resident")
-                .param("resident", residentId)
-                .update();
+        EarlierImports.erase(
+                jdbc,
+                jdbc.sql("delete from programme_member where resident_id = :resident returning id")
+                        .param("resident", residentId)
+                        .query(Row.to(row -> row.uuid("id")))
+                        .list());
         // An available coupon expires, so that its campaign can issue it again.
         jdbc.sql("""
                 update coupon set resident_id = null, code = null, code_expires_at = null, code_staff_of = '{}',

@@ -3,27 +3,23 @@ package io.yike.order.programmes;
 import io.yike.kit.id.Ids;
 import io.yike.kit.problem.ProblemException;
 import io.yike.order.erasure.Erasures;
-import io.yike.order.programmes.domain.ListedMember;
 import io.yike.order.programmes.domain.Member;
 import io.yike.order.programmes.domain.MemberDetails;
 import io.yike.order.programmes.domain.Roster;
 import io.yike.order.wire.Wire;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds, changes and removes the members of a programme, one at a time or from a list.
+/// Adds, changes and removes the members of a programme.
 @Component
 public class EditMembers {
 
@@ -47,26 +43,6 @@ public class EditMembers {
         this.ids = ids;
         this.clock = clock;
     }
-
-    /// What an import does with a row.
-    public enum RowVerdict {
-        ADDED,
-        CHANGED,
-        UNCHANGED,
-        /// An earlier row means the same member.
-        MEMBER_TWICE,
-        /// The row fits several members, or may mean a namesake whose phone or household has changed.
-        MEMBER_UNCLEAR,
-        /// A member with another name has the reference.
-        REFERENCE_TAKEN
-    }
-
-    /// What an import did or would do.
-    ///
-    /// @param verdicts one for each row
-    /// @param absent the current members that no row lists
-    /// @param subsidy the sum of the listed members' subsidies, in minor units
-    public record Imported(List<RowVerdict> verdicts, List<Member> absent, long subsidy) {}
 
     /// Adds or changes one member.
     ///
@@ -94,48 +70,6 @@ public class EditMembers {
         return Optional.of(after);
     }
 
-    /// Applies the rows of a list.
-    ///
-    /// @param accountsByPhone resident ids by verified phone number
-    /// @param dryRun whether to change nothing
-    @Transactional
-    public Imported importList(
-            UUID programmeId, List<ListedMember> list, Map<String, UUID> accountsByPhone, boolean dryRun) {
-        Roster roster = lockedRoster(programmeId);
-        List<ListedMember> rows = withoutErased(list);
-        Map<String, UUID> accounts = withoutErased(accountsByPhone);
-        Set<UUID> meant = new HashSet<>();
-        rows.forEach(row -> roster.candidates(row).forEach(member -> meant.add(member.id())));
-        Set<UUID> listed = new HashSet<>();
-        List<RowVerdict> verdicts = new ArrayList<>();
-        long subsidy = 0;
-        for (ListedMember row : rows) {
-            List<Member> candidates = roster.candidates(row);
-            Member before = candidates.isEmpty() ? null : candidates.getFirst();
-            if (candidates.size() > 1 || (before == null && roster.hasDoubtfulNamesake(row, meant))) {
-                verdicts.add(RowVerdict.MEMBER_UNCLEAR);
-            } else if (before != null && listed.contains(before.id())) {
-                verdicts.add(RowVerdict.MEMBER_TWICE);
-            } else if (roster.isTaken(row.reference(), before)) {
-                verdicts.add(RowVerdict.REFERENCE_TAKEN);
-            } else {
-                MemberDetails details = row.appliedTo(before == null ? null : before.details());
-                Member after = roster.put(before, details, row.residentId(), accounts);
-                listed.add(after.id());
-                meant.add(after.id());
-                subsidy += details.subsidy();
-                verdicts.add(verdict(before, after));
-                if (!dryRun) {
-                    store(before, after);
-                }
-            }
-        }
-        List<Member> absent = roster.members().stream()
-                .filter(member -> member.isCurrent() && !listed.contains(member.id()))
-                .toList();
-        return new Imported(verdicts, absent, subsidy);
-    }
-
     @Transactional
     public void remove(UUID programmeId, List<Member> removed) {
         programmes.lockMembers(programmeId);
@@ -149,14 +83,7 @@ public class EditMembers {
         return members.replaceCard(programmeId, residentId, newCard());
     }
 
-    private static RowVerdict verdict(@Nullable Member before, Member after) {
-        if (before == null || !before.isCurrent()) {
-            return RowVerdict.ADDED;
-        }
-        return after.equals(before) ? RowVerdict.UNCHANGED : RowVerdict.CHANGED;
-    }
-
-    private void store(@Nullable Member before, Member after) {
+    void store(@Nullable Member before, Member after) {
         if (before == null) {
             members.add(after);
         } else if (!after.equals(before)) {
@@ -167,25 +94,14 @@ public class EditMembers {
         }
     }
 
-    /// Drops the ids of erased residents. Their orders are kept under those ids, and must not get a name again.
-    private List<ListedMember> withoutErased(List<ListedMember> rows) {
-        Set<UUID> erased = erasures.erasedAmong(rows.stream()
-                .flatMap(row -> Stream.ofNullable(row.residentId()))
-                .toList());
-        return rows.stream()
-                .map(row ->
-                        row.residentId() != null && erased.contains(row.residentId()) ? row.withoutResidentId() : row)
-                .toList();
-    }
-
     /// Drops the accounts that identity-service has not erased yet.
-    private Map<String, UUID> withoutErased(Map<String, UUID> accounts) {
+    Map<String, UUID> withoutErased(Map<String, UUID> accounts) {
         Map<String, UUID> current = new HashMap<>(accounts);
         current.values().removeAll(erasures.erasedAmong(accounts.values()));
         return current;
     }
 
-    private Roster lockedRoster(UUID programmeId) {
+    Roster lockedRoster(UUID programmeId) {
         programmes.lockMembers(programmeId);
         return new Roster(
                 programmeId,

@@ -55,7 +55,8 @@ class ImportsController implements FacilityImportsApi {
             @Nullable String pricePer,
             @Nullable String descriptions,
             @Nullable String dateOrder,
-            @Nullable String existing) {
+            @Nullable String existing,
+            @Nullable String rows) {
         Caller caller = currentCaller.get();
         caller.require(Role.KEEPER, Role.OPERATOR);
         Refusals.requireKeeper(caller, facilityId);
@@ -74,7 +75,9 @@ class ImportsController implements FacilityImportsApi {
                 "dateOrder",
                 dateOrder,
                 "existing",
-                existing);
+                existing,
+                "rows",
+                rows);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
         var upload = new Upload(ListImports.explaining(body::getFilePath), options, answers, trial, caller.subject());
         ImportList.Report report;

@@ -66,7 +66,8 @@ class CourierImportsController implements CourierImportsApi {
             @Nullable String sheet,
             @Nullable String existing,
             @Nullable String newPhone,
-            @Nullable String otherVehicle) {
+            @Nullable String otherVehicle,
+            @Nullable String rows) {
         Caller caller = currentCaller.get();
         caller.require(Role.FLEET, Role.OPERATOR);
         UUID fleet = CouriersController.fleetFor(caller, fleetId);
@@ -76,19 +77,19 @@ class CourierImportsController implements CourierImportsApi {
         CourierList reader = new CourierList(city.phoneNumbers());
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
         Map<String, String> answers = Upload.answers(
-                "sheet", sheet, "existing", existing, "newPhone", newPhone, "otherVehicle", otherVehicle);
+                "sheet", sheet, "existing", existing, "newPhone", newPhone, "otherVehicle", otherVehicle, "rows", rows);
         var upload = new Upload(ListImports.explaining(body::getFilePath), options, answers, trial, caller.subject());
         return ResponseEntity.ok(LISTS.run(() -> lists.run(reader, "couriers " + fleet, upload, (file, earlier) -> {
-            List<Imported> rows = importCouriers.run(fleet, reader, file, earlier);
-            if (!trial && rows.isEmpty()) {
+            List<Imported> imported = importCouriers.run(fleet, reader, file, earlier);
+            if (!trial && imported.isEmpty()) {
                 throw new ProblemException(
                         Problem.unprocessable("nothing_imported", "No row of the file was imported"));
             }
             return new CourierImportJson(
-                    count(rows, RowEffect.ADDED),
-                    count(rows, RowEffect.CHANGED),
-                    count(rows, RowEffect.UNCHANGED),
-                    rows.stream().map(CourierImportsController::wire).toList(),
+                    count(imported, RowEffect.ADDED),
+                    count(imported, RowEffect.CHANGED),
+                    count(imported, RowEffect.UNCHANGED),
+                    imported.stream().map(CourierImportsController::wire).toList(),
                     List.of(json.convertValue(file.questions().list(), CourierImportQuestionJson[].class)),
                     TableReadings.json(file.table().reading()));
         })));

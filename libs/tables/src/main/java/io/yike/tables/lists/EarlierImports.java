@@ -62,10 +62,12 @@ public final class EarlierImports {
                         .single());
         load(
                 "SELECT row_hash, record_id FROM imported_row",
-                row -> recordByRow.put(row.getObject(1, UUID.class), Optional.ofNullable(row.getString(2))));
+                row -> recordByRow.put(
+                        Objects.requireNonNull(row.getObject(1, UUID.class)), Optional.ofNullable(row.getString(2))));
         load(
                 "SELECT record_id, hashes FROM imported_record",
-                row -> hashesByRecord.put(row.getString(1), row.getBytes(2)));
+                row -> hashesByRecord.put(
+                        Objects.requireNonNull(row.getString(1)), Objects.requireNonNull(row.getBytes(2))));
     }
 
     private void load(String select, RowCallbackHandler reader) {

@@ -13,7 +13,7 @@ public interface ListLayout {
     Columns fields();
 
     /// Completes the columns that known headings have given, by hints and content.
-    void chooseColumns(ColumnChoice choice);
+    default void chooseColumns(ColumnChoice choice) {}
 
     /// How well a sheet with these fields fits; 0 if it does not. Sheets of the same rank make the import ask.
     default int rank(Set<String> fields) {

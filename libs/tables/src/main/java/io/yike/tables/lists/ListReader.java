@@ -1,6 +1,6 @@
 package io.yike.tables.lists;
 
-import io.yike.tables.Cells;
+import io.yike.tables.Columns;
 import io.yike.tables.Heading;
 import io.yike.tables.ReadOptions;
 import io.yike.tables.Table;
@@ -9,11 +9,9 @@ import io.yike.tables.TableRow;
 import io.yike.tables.TableSample;
 import io.yike.tables.UnreadableTable;
 import io.yike.tables.lists.ImportQuestion.Example;
-import io.yike.tables.lists.ImportQuestion.Option;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +20,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the sheet, the columns and the site of an uploaded list, and hands its rows to the caller.
+/// Chooses the sheet, the columns and the rows of an uploaded list, and hands its rows to the caller.
 public final class ListReader {
-
-    private static final String ALL = "*";
-
-    /// A column with more values than this names shelves or addresses rather than sites.
-    private static final int MAX_SITES = 40;
 
     private ListReader() {}
 
@@ -45,7 +38,7 @@ public final class ListReader {
             Map<String, String> answers = new HashMap<>();
             for (int i = 0; i < namesAndValues.length; i += 2) {
                 String value = namesAndValues[i + 1];
-                answers.compute(namesAndValues[i], (_, _) -> value);
+                answers.compute(Objects.requireNonNull(namesAndValues[i]), (_, _) -> value);
             }
             return answers;
         }
@@ -76,7 +69,8 @@ public final class ListReader {
     /// @throws UnclearList if a question needs an answer
     public static <T> T read(ListLayout kind, Upload upload, Use<T> use) throws IOException {
         FileQuestions questions = new FileQuestions(upload.answers(), upload.isDryRun());
-        try (TableFile file = TableFile.open(upload.path(), kind.fields(), upload.options())) {
+        Columns fields = kind.fields().withField(RowChoice.FIELD);
+        try (TableFile file = TableFile.open(upload.path(), fields, upload.options())) {
             List<Sheet> sheets = SheetChoice.choose(
                     file.samples().stream()
                             .map(sample -> measure(sample, kind, upload.options()))
@@ -85,10 +79,11 @@ public final class ListReader {
                     upload.options().assignsColumns());
             Sheet first = sheets.getFirst();
             Heading heading = new Heading(first.content().sample().headings(), first.places())
-                    .assigning(upload.options().columns(), kind.fields());
+                    .assigning(upload.options().columns(), fields);
             try (Table table = file.readWithMergedCells(
                     sheets.stream().map(ListReader::number).toList(), heading.places())) {
-                List<TableRow> rows = ofChosenSite(readRows(table, first, kind.maxRows()), table, questions);
+                List<TableRow> rows = RowChoice.bySite(readRows(table, first, kind.maxRows()), table, questions);
+                rows = RowChoice.byChosenColumn(rows, table, questions);
                 return use.apply(
                         new ListFile(table, rows, first.content(), sheetNames(file, sheets), questions, upload));
             }
@@ -129,39 +124,6 @@ public final class ListReader {
             }
         }
         return rows;
-    }
-
-    /// Asks the question `branch` if the rows name several sites. A row without a site belongs to each.
-    private static List<TableRow> ofChosenSite(List<TableRow> rows, Table table, FileQuestions questions)
-            throws UnclearList {
-        Map<String, List<TableRow>> bySite = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        rows.forEach(row ->
-                bySite.computeIfAbsent(siteOf(row), _ -> new ArrayList<>()).add(row));
-        bySite.remove("");
-        if (bySite.size() < 2 || bySite.size() > MAX_SITES) {
-            return rows;
-        }
-        List<Option> options = new ArrayList<>(List.of(new Option(ALL, "", List.of())));
-        bySite.entrySet().stream()
-                .sorted(Comparator.comparingInt(site -> -site.getValue().size()))
-                .forEach(site -> options.add(new Option(
-                        site.getKey(),
-                        site.getKey(),
-                        ListFile.examples(site.getValue().stream(), row -> ListFile.cell(row, "label")))));
-        String site = questions.ask("branch", "The file names several sites", options);
-        List<TableRow> chosen = new ArrayList<>();
-        for (TableRow row : rows) {
-            if (site.equals(ALL) || siteOf(row).isEmpty() || siteOf(row).equalsIgnoreCase(site)) {
-                chosen.add(row);
-            } else {
-                table.log().skipped(row, "other_site");
-            }
-        }
-        return chosen;
-    }
-
-    private static String siteOf(TableRow row) {
-        return Cells.cut(ListFile.cell(row, "site"), 100);
     }
 
     /// Line numbers continue across sheets, so a sheet begins after the last line of those before it.

@@ -8,17 +8,18 @@ import io.yike.tables.CurrencySigns;
 import io.yike.tables.Figure;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.PersonCells;
-import io.yike.tables.lists.TotalRows;
+import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Currency;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberColumns {
 
     /// The headings that are recognised for each field. Identity card numbers are not imported.
-    static final Columns COLUMNS = new Columns(Map.of(
+    private static final Columns COLUMNS = new Columns(Map.of(
                     "name",
                     PersonCells.NAME_HEADINGS,
                     "reference",
@@ -71,8 +72,7 @@ final class MemberColumns {
                     List.of()))
             .withNumbers("subsidy");
 
-    /// The reason code for skipping a row that holds a total instead of a member.
-    static final String TOTAL_ROW_REASON = "note";
+    static final ListLayout LAYOUT = () -> COLUMNS;
 
     private static final int MAX_NAME_LENGTH = 100;
     private static final int MAX_REFERENCE_LENGTH = 64;
@@ -92,15 +92,21 @@ final class MemberColumns {
         this.table = table;
     }
 
-    ListedMember read(TableRow row) {
-        if (row.flaw() != null) {
-            throw new UnusableRow("unreadable");
+    /// Returns the usable rows in their order, and skips the others.
+    Map<TableRow, ListedMember> read(ListFile file) throws UnclearList {
+        file.require("No column has the members' names", "name");
+        Map<TableRow, ListedMember> listed = new LinkedHashMap<>();
+        for (TableRow row : file.rows()) {
+            try {
+                listed.put(row, read(row));
+            } catch (UnusableRow unusable) {
+                file.skip(row, unusable.reason());
+            }
         }
-        String leading =
-                row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
-        if (TotalRows.isLabel(leading)) {
-            throw new UnusableRow(TOTAL_ROW_REASON);
-        }
+        return listed;
+    }
+
+    private ListedMember read(TableRow row) {
         String name = text(row, "name", MAX_NAME_LENGTH);
         if (name == null) {
             throw new UnusableRow("name_missing");
@@ -113,19 +119,6 @@ final class MemberColumns {
                 code(text(row, "household", MAX_NAME_LENGTH)),
                 subsidy(row),
                 first(row));
-    }
-
-    /// The row for the preview, with the subsidy in minor units.
-    static Map<String, String> previewRow(ListedMember member) {
-        Map<String, String> values = new HashMap<>();
-        values.put("name", member.name());
-        values.put("reference", Objects.toString(member.reference(), ""));
-        values.put("phone", Objects.toString(member.phone(), ""));
-        values.put("household", Objects.toString(member.household(), ""));
-        values.put("subsidy", Objects.toString(member.subsidy(), ""));
-        values.put("first", Objects.toString(member.first(), ""));
-        values.values().removeIf(String::isEmpty);
-        return values;
     }
 
     private static @Nullable String text(TableRow row, String field, int maxLength) {

@@ -15,6 +15,7 @@ import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.programmes.EditMembers;
@@ -23,6 +24,8 @@ import io.yike.order.programmes.domain.Member;
 import io.yike.order.programmes.domain.MemberDetails;
 import io.yike.order.wire.Wire;
 import io.yike.tables.ReadOptions;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.ListReader.Upload;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +48,7 @@ class MembersController implements ProgrammeMembersApi {
     private final ImportMembers importMembers;
     private final ResidentAccounts accounts;
     private final Idempotency idempotency;
+    private final CurrentCaller currentCaller;
     private final CityFacts city;
     private final String currency;
 
@@ -55,6 +59,7 @@ class MembersController implements ProgrammeMembersApi {
             ImportMembers importMembers,
             ResidentAccounts accounts,
             Idempotency idempotency,
+            CurrentCaller currentCaller,
             CityFacts city,
             OrderSettings settings) {
         this.access = access;
@@ -63,6 +68,7 @@ class MembersController implements ProgrammeMembersApi {
         this.importMembers = importMembers;
         this.accounts = accounts;
         this.idempotency = idempotency;
+        this.currentCaller = currentCaller;
         this.city = city;
         this.currency = settings.currency();
     }
@@ -141,10 +147,20 @@ class MembersController implements ProgrammeMembersApi {
             Boolean removeAbsent,
             @Nullable String columns,
             @Nullable String decimalMark,
-            @Nullable String encoding) {
+            @Nullable String encoding,
+            @Nullable String sheet,
+            @Nullable String existing,
+            @Nullable String rows) {
         UUID id = access.get(programmeId).id();
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        return ResponseEntity.ok(IMPORTS.run(() -> importMembers.run(id, body, options, trial, removeAbsent)));
+        Map<String, String> answers = Upload.answers("sheet", sheet, "existing", existing, "rows", rows);
+        var upload = new Upload(
+                ListImports.explaining(body::getFilePath),
+                options,
+                answers,
+                trial,
+                currentCaller.get().subject());
+        return ResponseEntity.ok(IMPORTS.run(() -> importMembers.run(id, upload, removeAbsent)));
     }
 
     private Member save(

@@ -1,6 +1,12 @@
 package io.yike.order.programmes.domain;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A row of the office's list. A value that the row lacks is null.
@@ -27,6 +33,38 @@ public record ListedMember(
                 household == null ? base.household() : household,
                 subsidy == null ? base.subsidy() : subsidy,
                 first == null ? base.first() : first);
+    }
+
+    /// Returns the stated values by field, with the subsidy in minor units.
+    public Map<String, String> values() {
+        Map<String, String> values = new HashMap<>(Map.of("name", name));
+        values.compute("reference", (_, _) -> reference);
+        values.compute("phone", (_, _) -> phone);
+        values.compute("household", (_, _) -> household);
+        values.compute("subsidy", (_, _) -> Objects.toString(subsidy, null));
+        values.compute("first", (_, _) -> Objects.toString(first, null));
+        return values;
+    }
+
+    /// Returns the details with this row's values in these fields only.
+    public MemberDetails appliedTo(MemberDetails existing, Set<String> fields) {
+        return new ListedMember(
+                        residentId,
+                        fields.contains("name") ? name : existing.name(),
+                        fields.contains("reference") ? reference : null,
+                        fields.contains("phone") ? phone : null,
+                        fields.contains("household") ? household : null,
+                        fields.contains("subsidy") ? subsidy : null,
+                        fields.contains("first") ? first : null)
+                .appliedTo(existing);
+    }
+
+    /// Returns the text by which the row is recognised in a later file.
+    public String key() {
+        return Stream.of(reference, phone, household)
+                .filter(Objects::nonNull)
+                .limit(1)
+                .collect(Collectors.joining("", name + '\n', ""));
     }
 
     public ListedMember withoutResidentId() {

@@ -51,11 +51,13 @@ class ImportsController implements RecyclingImportsApi {
             @Nullable String decimalMark,
             @Nullable String encoding,
             @Nullable String sheet,
-            @Nullable String answers) {
+            @Nullable String answers,
+            @Nullable String rows) {
         Caller caller = currentCaller.get();
         caller.require(Role.OPERATOR);
         Map<String, String> given = parse(Objects.requireNonNullElse(answers, ""));
         given.compute("sheet", (_, _) -> sheet);
+        given.compute("rows", (_, _) -> rows);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
         var upload = new ListReader.Upload(
                 ListImports.explaining(body::getFilePath), options, given, trial, caller.subject());

@@ -121,12 +121,12 @@ record ItemRow(TableRow row, String name, @Nullable String secondName, long fee,
 
     /// Returns the row's values by field, without empty ones.
     Map<String, String> values(ListFile file, CityFacts city) {
-        Map<String, String> values = new HashMap<>(Map.of(
-                "fee", BigDecimal.valueOf(fee, city.currencyDigits()).toPlainString(),
-                "secondName", Objects.requireNonNullElse(secondName, ""),
-                "keywords", ListFile.cell(row, "keywords"),
-                "litres", litres(file).map(litres -> litres + " l").orElse(""),
-                "kilograms", grams(file).map(grams -> grams + " g").orElse("")));
+        Map<String, String> values = new HashMap<>();
+        values.put("fee", BigDecimal.valueOf(fee, city.currencyDigits()).toPlainString());
+        values.put("secondName", secondName == null ? "" : secondName);
+        values.put("keywords", ListFile.cell(row, "keywords"));
+        litres(file).ifPresent(litres -> values.put("litres", litres + " l"));
+        grams(file).ifPresent(grams -> values.put("kilograms", grams + " g"));
         values.values().removeIf(String::isEmpty);
         return values;
     }

@@ -103,12 +103,14 @@ class StoreImportsController implements StoreImportsApi {
             @Nullable String hours,
             Integer radiusMetres,
             Boolean chainOnly,
-            @Nullable String existing) {
+            @Nullable String existing,
+            @Nullable String rows) {
         access.requireChain(chainId);
         OpeningHours usualHours = hours == null
                 ? null
                 : ListedHours.read(hours).orElseThrow(() -> malformed("hours", "hours_unclear", "Write 07:00-23:00"));
-        Map<String, String> answers = Upload.answers("sheet", sheet, "datum", datum, "existing", existing);
+        Map<String, String> answers =
+                Upload.answers("sheet", sheet, "datum", datum, "existing", existing, "rows", rows);
         ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
         Editor editor = access.editor(chainId);
         var profiles = new ListedProfiles(
