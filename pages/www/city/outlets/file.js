@@ -1,9 +1,10 @@
 // The card for importing a file of places: the file picker, the datum of its coordinates, a preview and the import
 // button.
 import { city } from '../../shared/city.js';
-import { html, icon, nothing } from '../../shared/render.js';
+import { html, nothing } from '../../shared/render.js';
 import { Draft } from '../../shared/import/draft.js';
 import { preview, progress } from '../../shared/import/preview.js';
+import { fileButton } from '../../shared/import/sheet.js';
 import { kindName } from '../../shared/rules.js';
 import { texts } from './texts.js';
 
@@ -29,23 +30,6 @@ const datumPick = (chosen, isDisabled, choose) =>
       ${DATUMS.map(each => html`<option value=${each} ?selected=${chosen === each}>${texts.datums[each]}</option>`)}
     </select></label
   >`;
-
-/**
- * @param {string} text
- * @param {(file: File) => void} choose
- */
-const filePick = (text, choose) =>
-  html`<label class="button end-of-pair"
-    >${icon('shelf')}${text}<input
-      class="sr"
-      type="file"
-      accept=".csv,.txt,.tsv,.xls,.xlsx"
-      @change=${(/** @type {Event & {target: HTMLInputElement}} */ event) => {
-        const file = event.target.files?.[0];
-        event.target.value = '';
-        if (file) choose(file);
-      }}
-  /></label>`;
 
 /**
  * @template {{reading?: import('../../shared/import/draft.js').Reading}} Result
@@ -92,7 +76,7 @@ export function importCard({
               })
             : nothing
         }
-        ${filePick(file ? texts.otherFile : texts.chooseFile, chosen => draft.open(chosen))}
+        ${fileButton(file ? texts.otherFile : texts.chooseFile, chosen => draft.open(chosen), 'end-of-pair')}
         ${otherSource?.(other => {
           datum = 'wgs84';
           draft.open(other);

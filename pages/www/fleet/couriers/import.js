@@ -1,7 +1,8 @@
 /// Imports a list of couriers, on a fleet's page and in the console.
 import { requestJson } from '../../shared/api.js';
 import { chooser } from '../../shared/forms.js';
-import { PartyImport, fileButton } from '../../shared/parties/import.js';
+import { fileButton } from '../../shared/import/sheet.js';
+import { PartyImport } from '../../shared/parties/import.js';
 import { Links } from '../../shared/parties/links.js';
 import { html, nothing } from '../../shared/render.js';
 import { texts } from './texts.js';
@@ -23,7 +24,8 @@ const list = new PartyImport({
     requestJson('POST', `/v1/courier-imports?${query}${host.fleetId ? `&fleetId=${host.fleetId}` : ''}`, upload),
   columns: texts.columns,
   importText: texts.importThem,
-  formats: { vehicle: vehicleName },
+  formats: () => ({ vehicle: vehicleName }),
+  answerText: ({ parameter }, value) => (parameter === 'otherVehicle' ? vehicleName(value) : undefined),
   reload: () => host.reload(),
   settings: draft =>
     host.fleets.length
@@ -53,5 +55,5 @@ const list = new PartyImport({
  */
 export function courierImport(page) {
   host = page;
-  return html`${fileButton(texts.importList, file => list.draft.open(file))}${list.view()}`;
+  return html`${fileButton(texts.importList, file => list.open(file))}${list.view()}`;
 }

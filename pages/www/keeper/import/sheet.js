@@ -1,9 +1,7 @@
-/// Imports any of a facility's lists: its questions, its preview and the import. A kind of list passes in its words.
+/// Imports any of a facility's lists.
 import { requestJson } from '../../shared/api.js';
-import { Draft } from '../../shared/import/draft.js';
-import { preview, progress } from '../../shared/import/preview.js';
-import { Questions, openQuestion } from '../../shared/import/questions.js';
-import { html, icon, modal, nothing, showToast } from '../../shared/render.js';
+import { ImportSheet, fileButton } from '../../shared/import/sheet.js';
+import { nothing, showToast } from '../../shared/render.js';
 import { helpLink } from '../../shared/help.js';
 import { facilityState } from '../facility.js';
 import { texts } from './texts.js';
@@ -20,24 +18,30 @@ import { texts } from './texts.js';
  * @property {import('../../shared/import/preview.js').Formats} [formats]
  */
 
-/** @type {List | undefined} */
-let list;
+/** @type {ImportSheet<Result> | undefined} */
+let sheet;
 
-const listName = () => list?.name;
+/** @param {Result} result */
+const changes = ({ added, changed, unchanged }) => texts.changes(added, changed, unchanged);
 
-/** @type {Draft<Result>} */
-const draft = new Draft((isDryRun, choices, upload) =>
-  requestJson(
-    'POST',
-    `/v1/facilities/${facilityState.id}/imports/${listName()}?trial=${isDryRun}${choices && `&${choices}`}`,
-    upload,
-  ),
-);
-
-const questions = new Questions({
+/**
+ * @param {List} kind
+ * @returns {import('../../shared/import/sheet.js').List<Result>}
+ */
+const listOf = ({ name, columns, importText, reload, formats = {} }) => ({
+  send: (query, upload) => requestJson('POST', `/v1/facilities/${facilityState.id}/imports/${name}?${query}`, upload),
   texts,
-  answerText: ({ parameter }, value) =>
-    /** @type {Record<string, string>} */ (texts.answers)[`${parameter} ${value}`] ?? value,
+  columns,
+  changes,
+  detail: ({ unitsAdded }) => (unitsAdded ? texts.newUnits(unitsAdded) : ''),
+  formats: () => formats,
+  importText,
+  async onImported(result) {
+    await reload();
+    showToast(changes(result));
+  },
+  help: () =>
+    helpLink({ view: location.hash.startsWith('#/borrowers') ? 'borrowers.import' : 'things.import', isInBar: false }),
 });
 
 /**
@@ -46,60 +50,6 @@ const questions = new Questions({
  * @param {string} [label]
  */
 export const importButton = (kind, label = texts.importList) =>
-  html`<label class="button"
-    >${icon('shelf')}${label}<input
-      class="sr"
-      type="file"
-      accept=".csv,.txt,.tsv,.xls,.xlsx"
-      @change=${(/** @type {Event & {target: HTMLInputElement}} */ { target }) => {
-        list = kind;
-        draft.open(target.files?.[0] ?? null);
-        target.value = '';
-      }}
-  /></label>`;
+  fileButton(label, file => (sheet = new ImportSheet(listOf(kind), file)));
 
-/** @param {Result} result */
-const changes = ({ added, changed, unchanged }) => texts.changes(added, changed, unchanged);
-
-/**
- * @param {List} kind
- * @param {Result | null} dryRun
- */
-function review(kind, dryRun) {
-  const listed = dryRun ? dryRun.added + dryRun.changed + dryRun.unchanged : 0;
-  const commit = () =>
-    draft.commit(async result => {
-      await kind.reload();
-      showToast(changes(result));
-    });
-  return html`${
-    dryRun && listed
-      ? html`<p>
-          <b>${changes(dryRun)}</b
-          >${dryRun.unitsAdded ? html`<small>${texts.newUnits(dryRun.unitsAdded)}</small>` : nothing}
-        </p>`
-      : draft.isReading
-        ? nothing
-        : html`<p class="soft">${kind.columns}</p>`
-  }
-  ${dryRun ? questions.answerList(dryRun, draft) : nothing} ${preview(draft, kind.formats)} ${progress(draft)}
-  ${listed ? html`<button class="go big end" ?disabled=${draft.isImporting} @click=${commit}>${kind.importText(listed)}</button>` : nothing}`;
-}
-
-export function importSheet() {
-  const { file, dryRun } = draft;
-  if (!file || !list) return nothing;
-  const question = dryRun && openQuestion(dryRun, draft);
-  const view = location.hash.startsWith('#/borrowers') ? 'borrowers.import' : 'things.import';
-  return modal(
-    file.name,
-    html`${
-      question
-        ? questions.questionPart(question, draft)
-        : draft.isReading && !draft.showsColumns
-          ? progress(draft)
-          : review(list, dryRun)
-    }${helpLink({ view, isInBar: false })}`,
-    () => draft.open(null),
-  );
-}
+export const importSheet = () => sheet?.view() ?? nothing;

@@ -1,5 +1,5 @@
 /// The state of a chosen file until it is imported. Each change of the parsing options starts a new dry run.
-import { newIdempotencyKey, ApiError } from '../api.js';
+import { newIdempotencyKey, ApiError, UnavailableError } from '../api.js';
 import { redraw } from '../render.js';
 import { errorMessage } from '../i18n.js';
 import { earlierColumns } from './earlier-columns.js';
@@ -136,6 +136,7 @@ export class Draft {
       if (index === column) return field || 'ignore';
       return field && before === field && field !== this.options.repeatableField ? 'ignore' : assigned[index] || 'auto';
     });
+    if (field === 'rowChoice' || this.fields()[column] === 'rowChoice') delete this.choices.rows;
     this.usesEarlierColumns = false;
     return this.choose({ columns: columns.join(',') });
   }
@@ -154,6 +155,7 @@ export class Draft {
       if (this.file === file) this.open(null);
     } catch (failure) {
       this.fail(failure);
+      if (failure instanceof UnavailableError && failure.retryAfter === undefined) this.message = texts.mayHaveFinished;
     }
     this.isImporting = false;
     redraw();

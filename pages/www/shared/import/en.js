@@ -91,6 +91,7 @@ export default {
     quantity: 'Quantity',
     categories: 'Categories',
     condition: 'Condition',
+    rowChoice: 'Choose rows by this column',
     site: 'Site',
     photo: 'Photo file',
     capacity: 'Capacity',
@@ -174,6 +175,7 @@ export default {
     note: 'A total or note',
     example: 'An example of the template',
     other_branch: 'Another branch',
+    left_out: 'Left out by your choice',
     other_site: 'Another site',
     section: 'The title of a category',
     unit_gone: 'Lost, retired or none left',
@@ -202,7 +204,12 @@ export default {
     reference_taken: 'A member with another name has this number',
     people_invalid: 'The number of people is not a number',
   },
+  mayHaveFinished:
+    'The connection was lost, so the import may have finished. You can import the file again; nothing is added twice.',
+  onlyRows: value => `Only the rows with “${value}”`,
+  exceptRows: value => `All except the rows with “${value}”`,
   questions: {
+    rows: 'Which rows do you want to import?',
     existing: 'The file differs from what was entered here. Which is right?',
     newPhone: 'This name has a new phone number. Is it the same courier?',
     otherVehicle: 'What kind of vehicle is this?',
@@ -210,6 +217,7 @@ export default {
     partial: 'The server that exported this list has left rows out.',
   },
   answers: {
+    'rows *': 'All rows',
     'existing keep': 'Keep what was entered here',
     'existing replace': 'Use the file',
     'newPhone same': 'The same courier',
@@ -221,6 +229,7 @@ export default {
   },
   flags: { true: 'Yes', false: 'No' },
   problems: {
+    too_many_values: 'This column has too many different values to choose rows by it.',
     grid_unknown: 'The coordinates are in an unknown system. Export them as WGS 84.',
     damaged_json: 'The JSON is damaged or incomplete. Export it again.',
     no_heading: 'No table was found in this file.',

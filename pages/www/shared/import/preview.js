@@ -1,5 +1,5 @@
 /// Shows how a file was read, and lets the user correct its columns, encoding and decimal mark.
-import { html, icon, live, nothing } from '../render.js';
+import { html, icon, live, nothing, redraw } from '../render.js';
 import { encodingOptions } from './encodings.js';
 import { texts } from './texts.js';
 
@@ -164,13 +164,14 @@ function choices(draft, reading) {
   const fields = draft.fields();
   /** @type {[string, string][]} */
   const options = reading.fields.map(field => [field, textOf(texts.fields, field)]);
-  return html`<details
-    .open=${live(draft.showsColumns)}
-    @toggle=${(/** @type {Event & {target: HTMLDetailsElement}} */ event) => {
-      draft.showsColumns = event.target.open;
-    }}
-  >
-    <summary>${texts.adjust}</summary>
+  // The event "toggle" comes too late: a redraw before it would close the section again.
+  const toggle = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    draft.showsColumns = !draft.showsColumns;
+    redraw();
+  };
+  return html`<details .open=${live(draft.showsColumns)}>
+    <summary @click=${toggle}>${texts.adjust}</summary>
     <div class="stack">
       <div class="pair">
         ${reading.columns.map((column, index) =>

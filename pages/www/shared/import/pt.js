@@ -93,6 +93,7 @@ export default {
     quantity: 'Quantidade',
     categories: 'Categorias',
     condition: 'Condição',
+    rowChoice: 'Escolher linhas por esta coluna',
     site: 'Local',
     photo: 'Ficheiro da foto',
     capacity: 'Lotação',
@@ -176,6 +177,7 @@ export default {
     note: 'Total ou nota',
     example: 'Exemplo do modelo',
     other_branch: 'Outra filial',
+    left_out: 'Excluída por escolha sua',
     other_site: 'Outro local',
     section: 'Título de uma categoria',
     unit_gone: 'Perdida, abatida ou sem unidades',
@@ -204,7 +206,12 @@ export default {
     reference_taken: 'Este número pertence a um membro com outro nome',
     people_invalid: 'Número de habitantes inválido',
   },
+  mayHaveFinished:
+    'A ligação caiu e a importação pode ter terminado. Pode importar o ficheiro outra vez, sem criar duplicados.',
+  onlyRows: value => `Só as linhas com «${value}»`,
+  exceptRows: value => `Todas, exceto as linhas com «${value}»`,
   questions: {
+    rows: 'Que linhas quer importar?',
     existing: 'O ficheiro difere do que foi registado aqui. Qual está certo?',
     newPhone: 'Este nome tem um número novo. É o mesmo estafeta?',
     otherVehicle: 'Que tipo de veículo é este?',
@@ -212,6 +219,7 @@ export default {
     partial: 'O servidor que exportou esta lista deixou linhas de fora.',
   },
   answers: {
+    'rows *': 'Todas as linhas',
     'existing keep': 'Manter o que foi registado aqui',
     'existing replace': 'Usar o ficheiro',
     'newPhone same': 'O mesmo estafeta',
@@ -223,6 +231,7 @@ export default {
   },
   flags: { true: 'Sim', false: 'Não' },
   problems: {
+    too_many_values: 'Esta coluna tem demasiados valores diferentes para escolher linhas.',
     grid_unknown: 'As coordenadas estão num sistema desconhecido. Exporte-as em WGS 84.',
     damaged_json: 'O JSON está danificado ou incompleto. Exporte-o de novo.',
     no_heading: 'Este ficheiro não tem nenhuma tabela.',

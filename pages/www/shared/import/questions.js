@@ -62,6 +62,8 @@ export class Questions {
    * @param {string} value
    */
   answerText(question, value) {
+    const [, way, cell] = (question.parameter === 'rows' && /^(only|except):(.*)/s.exec(value)) || [];
+    if (cell) return way === 'only' ? common.onlyRows(cell) : common.exceptRows(cell);
     const shared = /** @type {Record<string, string>} */ (common.answers)[`${question.parameter} ${value}`];
     return shared ?? this.kind.answerText(question, value);
   }

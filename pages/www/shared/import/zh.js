@@ -88,6 +88,7 @@ export default {
     quantity: '数量',
     categories: '分类',
     condition: '状况',
+    rowChoice: '按这一列筛选行',
     site: '网点',
     photo: '照片文件',
     capacity: '容纳人数',
@@ -171,6 +172,7 @@ export default {
     note: '合计或备注',
     example: '模板中的示例',
     other_branch: '其他分店',
+    left_out: '已按您的选择排除',
     other_site: '属于其他网点',
     section: '分类标题',
     unit_gone: '已丢失、已报废或数量为零',
@@ -199,7 +201,11 @@ export default {
     reference_taken: '该编号已属于另一位成员',
     people_invalid: '人数不是数字',
   },
+  mayHaveFinished: '网络中断了，导入可能已经完成。可以再导入一次，不会重复添加。',
+  onlyRows: (/** @type {string} */ value) => `只导入“${value}”的行`,
+  exceptRows: (/** @type {string} */ value) => `不导入“${value}”的行`,
   questions: {
+    rows: '导入哪些行？',
     existing: '文件与这里已录入的内容不一致，以哪个为准？',
     newPhone: '这个姓名换了手机号，是同一位骑手吗？',
     otherVehicle: '这是哪种交通工具？',
@@ -207,6 +213,7 @@ export default {
     partial: '导出这份清单的服务器省略了部分行。',
   },
   answers: {
+    'rows *': '全部',
     'existing keep': '保留已录入的内容',
     'existing replace': '以文件为准',
     'newPhone same': '同一位骑手',
@@ -218,6 +225,7 @@ export default {
   },
   flags: { true: '有', false: '无' },
   problems: {
+    too_many_values: '这一列的不同内容太多，无法用来筛选。',
     grid_unknown: '无法识别坐标系。请导出为 WGS 84 再传。',
     damaged_json: 'JSON 文件损坏或不完整，请重新导出。',
     no_heading: '这个文件里没有找到表格。',

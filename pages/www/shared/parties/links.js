@@ -29,6 +29,8 @@ export class Links {
     /** @type {Map<Invitee, {link: string, expiresAt: string}>} */
     this.created = new Map();
     this.isRunning = false;
+    this.isClosed = false;
+    this.savedCount = 0;
     this.message = '';
   }
 
@@ -50,10 +52,18 @@ export class Links {
     };
     await Promise.all(Array.from({ length: AT_ONCE }, work));
     this.isRunning = false;
+    if (this.isClosed) this.close();
     redraw();
   }
 
+  /** Downloads the links that would be lost, because they cannot be shown again. */
+  close() {
+    this.isClosed = true;
+    if (!this.isRunning && this.created.size > this.savedCount) this.save();
+  }
+
   save() {
+    this.savedCount = this.created.size;
     const rows = this.invitees.flatMap(each => {
       const invitation = this.created.get(each);
       return invitation ? [[each.name, each.detail, invitation.link, localDate(invitation.expiresAt)]] : [];

@@ -6,7 +6,7 @@ import { commonTexts, formatMoney } from '../../shared/i18n.js';
 import { Draft } from '../../shared/import/draft.js';
 import { preview, progress, rowList } from '../../shared/import/preview.js';
 import { openQuestion } from '../../shared/import/questions.js';
-import { fileButton } from '../../shared/parties/import.js';
+import { fileButton } from '../../shared/import/sheet.js';
 import { html, icon, live, modal, nothing, redraw } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
 import { dataTable, formatCount } from '../../shared/table/table.js';
@@ -17,6 +17,7 @@ import { itemQuestions, unaskedAnswers } from '../file/questions.js';
 import { texts as fileTexts } from '../file/texts.js';
 import { recallUnits, unitFields, unitsQuery } from '../file/units.js';
 import { activeBranches, branches, chain, titleOf } from './chain.js';
+import { branchProgress, earlierImportPart, forgetImport, rememberImport } from './import-progress.js';
 import { texts } from './texts.js';
 
 await loadStyles(new URL('../file/file.css', import.meta.url));
@@ -112,7 +113,11 @@ async function importFile(upload) {
   state.finished = 0;
   // No item goes on sale before its category's restriction is saved.
   if (shown) for (const branch of activeBranches()) await saveAnswers(branch.id, asFile(shown), true);
-  return withProgress(() => requestJson('POST', `/v1/chains/${chain.id}/imports?${options}`, upload), upload.key);
+  rememberImport(upload.key, shown?.branchCount ?? 0);
+  return withProgress(
+    () => requestJson('POST', `/v1/chains/${chain.id}/imports?${options}`, upload),
+    upload.key,
+  ).finally(forgetImport);
 }
 
 /** @type {Draft<CatalogueImport>} */
@@ -185,13 +190,7 @@ function review(dryRun) {
 /** @param {CatalogueImport | null} shown */
 const status = shown =>
   shown && (draft.isImporting || (draft.isReading && checksAll()))
-    ? html`<p role="status">${texts.finished(state.finished, shown.branchCount)}</p>
-        <progress
-          class="branch-progress"
-          aria-label=${texts.views.catalogue}
-          max=${shown.branchCount}
-          value=${state.finished}
-        ></progress>`
+    ? branchProgress(state.finished, shown.branchCount)
     : progress(draft);
 
 function sheet() {
@@ -272,6 +271,6 @@ export const cataloguePage = () =>
               </div>`
         }
       </section>
-      ${state.result ? resultPart(state.result) : nothing}
+      ${state.result ? resultPart(state.result) : earlierImportPart()}
     </main>
     ${draft.file ? modal(draft.file.name, sheet(), () => draft.open(null)) : nothing}`;

@@ -38,6 +38,8 @@ export default {
   importThem: count => `Import ${many(count, 'branch', 'branches')}`,
   onMap: 'The listed branches',
   defaults: 'For new branches whose row does not say',
+  importStopped: 'The import has stopped. Import the file again to finish it.',
+  usualHoursHint: 'Write hours like 07:00-23:00. If you enter none, rows without hours are skipped.',
   usualHours: 'Opening hours',
   radius: 'Delivery radius (m)',
   onlyOwnOrders: 'Take only our chain’s orders',

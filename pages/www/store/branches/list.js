@@ -1,9 +1,10 @@
 /// The table of a chain's branches, and the import of their list.
 import { requestJson } from '../../shared/api.js';
 import { download, toCsv } from '../../shared/csv.js';
+import { fileButton } from '../../shared/import/sheet.js';
 import { lazyView } from '../../shared/lazy.js';
 import { addressOf, nameOf } from '../../shared/names.js';
-import { PartyImport, fileButton } from '../../shared/parties/import.js';
+import { PartyImport } from '../../shared/parties/import.js';
 import { Links } from '../../shared/parties/links.js';
 import { html, nothing } from '../../shared/render.js';
 import { dataTable, noValue, stateChip } from '../../shared/table/table.js';
@@ -53,11 +54,7 @@ function settings(draft) {
       <legend>${texts.defaults}</legend>
       <div class="pair">
         <label class="field"
-          >${texts.usualHours}<input
-            name="hours"
-            maxlength="255"
-            placeholder="07:00-23:00"
-            .value=${choices.hours ?? ''}
+          >${texts.usualHours}<input name="hours" maxlength="255" .value=${choices.hours ?? ''}
         /></label>
         <label class="field"
           >${texts.radius}<input
@@ -68,6 +65,7 @@ function settings(draft) {
             .value=${choices.radiusMetres ?? '3000'}
         /></label>
       </div>
+      <small class="soft">${texts.usualHoursHint}</small>
       <label class="tick"
         ><input name="chainOnly" type="checkbox" .checked=${choices.chainOnly === 'true'} /><span
           >${texts.onlyOwnOrders}</span
@@ -115,7 +113,7 @@ export function listPage() {
   const source = branches();
   return html`<main>
       <div class="row wrap">
-        ${fileButton(texts.importList, file => list.draft.open(file), 'go')}
+        ${fileButton(texts.importList, file => list.open(file), 'go')}
         <button class="plain" @click=${() => download('branches.csv', toCsv(TEMPLATE))}>${texts.template}</button>
       </div>
       ${dataTable({

@@ -40,6 +40,8 @@ export default {
   importThem: count => `Importar ${many(count, 'loja', 'lojas')}`,
   onMap: 'As lojas da lista',
   defaults: 'Para lojas novas cuja linha não o indica',
+  importStopped: 'A importação parou. Importe o ficheiro outra vez para a concluir.',
+  usualHoursHint: 'Escreva o horário como 07:00-23:00. Se ficar vazio, as linhas sem horário são ignoradas.',
   usualHours: 'Horário',
   radius: 'Raio de entrega (m)',
   onlyOwnOrders: 'Aceitar só encomendas da nossa cadeia',

@@ -35,6 +35,8 @@ export default {
   importThem: (/** @type {number} */ count) => `导入 ${count} 家门店`,
   onMap: '名单里的门店',
   defaults: '名单里没填时，新门店用这些设置',
+  importStopped: '导入已中断。请再导入一次这个文件。',
+  usualHoursHint: '营业时间写成 07:00-23:00 这样。不填时，没有营业时间的行不会导入。',
   usualHours: '营业时间',
   radius: '配送半径（米）',
   onlyOwnOrders: '只接本连锁的订单',

@@ -87,6 +87,8 @@ export default {
   countedThen: time => `Stock as of ${time}`,
   takeThem: count => `Import ${many(count, 'item', 'items')}`,
   problems: {
+    branch_heading_unclear:
+      'A heading names only a branch. If its column has that branch’s stock, write it like “Stock 001”.',
     price_unit_unclear: 'Which unit are the prices in?',
     currency_not_supported: 'The price column names a currency that this city does not use.',
   },

@@ -94,6 +94,8 @@ export default {
   countedThen: time => `Contagem de stock: ${time}`,
   takeThem: count => `Importar ${many(count, 'artigo', 'artigos')}`,
   problems: {
+    branch_heading_unclear:
+      'Um cabeçalho só indica a loja. Se a coluna tem o stock dessa loja, escreva-o como «Stock 001».',
     price_unit_unclear: 'Em que unidade estão os preços?',
     currency_not_supported: 'O cabeçalho dos preços indica uma moeda diferente da usada na cidade.',
   },

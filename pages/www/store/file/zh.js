@@ -85,6 +85,7 @@ export default {
   countedThen: (/** @type {string} */ time) => `库存盘点时间：${time}`,
   takeThem: (/** @type {number} */ count) => `导入 ${count} 种`,
   problems: {
+    branch_heading_unclear: '有一列的表头只写了门店。如果这一列是该店的库存，请写成“库存 001”这样。',
     price_unit_unclear: '请确认售价的单位。',
     currency_not_supported: '售价的表头写的不是本城区使用的货币。',
   },

@@ -12,6 +12,7 @@ import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -180,6 +181,59 @@ class BranchesPageTest extends PageTest {
         screenshot(page, "branches-catalogue-result-" + locale);
         assertThat(queries.getFirst()).contains("maxBranches=3");
         assertThat(keys).containsExactly(keys.getFirst(), keys.getFirst());
+    }
+
+    @Test
+    void followsACataloguesImportAfterAReload() {
+        api.stub(
+                "POST /v1/chains/7/import-trials", "{'branchCount': 800, 'accepted': 1, 'errors': [], 'branches': []}");
+        platform.handlers.put("POST /v1/chains/7/imports", _ -> Reply.problem(409, "idempotency_key_in_progress"));
+        api.stub("GET /v1/chains/7/import-progress", "{'finishedBranches': 312}");
+        Page page = open("/store/?view=catalogue", 390, "en-GB");
+        upload(page);
+        page.locator("dialog button.go").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("312");
+
+        page.reload();
+
+        assertThat(page.locator("main")).containsText("312 of 800");
+        screenshot(page, "branches-catalogue-reloaded");
+        api.stub("GET /v1/chains/7/import-progress", "{'finishedBranches': 800}");
+        assertThat(page.locator("main")).containsText("800 of 800");
+    }
+
+    @Test
+    void leavesRowsOutAndKeepsTheLinksOfAClosedDialog() throws IOException {
+        platform.handlers.put("POST /v1/chains/7/store-imports", request -> {
+            queries.add(request.query());
+            String question = """
+                    {'parameter': 'rows', %s 'options': [{'value': '*', 'examples': []},
+                      {'value': 'only:Yes', 'examples': [{'name': 'Lantern 2', 'value': 'Yes'}]},
+                      {'value': 'except:Yes', 'examples': [{'name': 'Lantern 1', 'value': ''}]}]}""".formatted(request.query().contains("rows=") ? "'answer': 'except:Yes'," : "");
+            return json("""
+                    {'added': 1, 'changed': 0, 'unchanged': 0, 'questions': [%s],
+                     'stores': [{'line': 2, 'storeId': 's1', 'reference': '001', 'name': 'Lantern 1', 'outcome': 'added',
+                                 'point': {'lat': 31.22, 'lng': 121.46}}],
+                     'reading': {'decimalMark': 'point', 'fields': ['name', 'rowChoice'], 'skippedCount': 0, 'skippedRows': [],
+                       'columns': [{'heading': 'Closed', 'example': 'Yes'}],
+                       'sampleRows': [{'line': 2, 'values': {'name': 'Lantern 1'}}]}}
+                    """.formatted(request.query().contains("rowChoice") ? question : ""));
+        });
+        Page page = open("/store/", 390, "en-GB");
+
+        upload(page);
+        assertThat(page.locator("dialog yike-map")).isVisible();
+        page.getByText("Columns and format").click();
+        page.getByLabel("Closed").selectOption("rowChoice");
+        assertThat(page.locator(".import-option")).hasCount(3);
+        screenshot(page, "import-rows");
+        page.getByText("All except the rows with “Yes”").click();
+        page.locator("dialog button.go").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Download 1 invitation link");
+        Path links = page.waitForDownload(() -> page.keyboard().press("Escape")).path();
+
+        assertThat(queries.getLast()).contains("trial=false", "columns=rowChoice", "rows=except");
+        assertThat(Files.readString(links)).contains("token=store:s1");
     }
 
     @Test
