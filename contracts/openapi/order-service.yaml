@@ -5637,7 +5637,7 @@ components:
         added: {type: integer, format: int32, description: 'Rows that add a member, or bring back one whom `removeAbsent` has removed.'}
         changed: {type: integer, format: int32, description: Rows that change a member.}
         unchanged: {type: integer, format: int32, description: Rows that change nothing.}
-        absent: {type: integer, format: int32, description: Current members that no usable row lists.}
+        absent: {type: integer, format: int32, description: 'Current members that no usable row lists. It is 0 if `rows` leaves any out, and `removeAbsent` is then refused.'}
         rejected: {type: integer, format: int32, description: 'Rows with an error. `reading.skippedRows` gives the reason: `unreadable`, `name_missing`, `text_too_long`, `code_mangled`, `phone_invalid`, `subsidy_invalid`, `currency_other`, `first_invalid`, `resident_invalid`, `member_twice`, `member_unclear` or `reference_taken`.'}
         subsidy: {$ref: '#/components/schemas/Money', description: The sum of the subsidies of the listed members for one period.}
         questions: {type: array, items: {$ref: '#/components/schemas/MemberImportQuestion'}, description: 'What the file leaves open, with the answers of the request.'}

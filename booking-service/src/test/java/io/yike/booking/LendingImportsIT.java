@@ -269,6 +269,8 @@ class LendingImportsIT extends AtTheToolShed {
                             .query()
                             .listOfRows())
                     .isEmpty();
+            assertThat(outcome(upload(true, "name,phone,member number\nRUI COSTA,13800008002,77")))
+                    .isEqualTo("0 0 0 removed_since");
         }
     }
 }

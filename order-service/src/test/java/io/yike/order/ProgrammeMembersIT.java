@@ -21,8 +21,10 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.ss.usermodel.Sheet;
+import org.apache.poi.ss.util.CellRangeAddress;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -274,6 +276,9 @@ class ProgrammeMembersIT extends ProgrammeJourney {
 
         assertThat(again.at("/reading/skippedRows").findValuesAsString("reason"))
                 .contains("removed_since");
+        assertThat(upload(programmeId, "trial=true", "姓名,电话\n王 秀兰,13800000001\n")
+                        .text("/added"))
+                .isEqualTo("0");
         assertThat(byName(programmeId)).containsOnlyKeys("陈德福", "赵桂芳");
     }
 
@@ -303,6 +308,69 @@ class ProgrammeMembersIT extends ProgrammeJourney {
         expect(200, upload(programmeId, columns + "&rows=except:Yes", list));
 
         assertThat(byName(programmeId)).containsOnlyKeys("Ana");
+        assertThat(upload(programmeId, columns + "&rows=only:Yes&removeAbsent=true", list)
+                        .code())
+                .isEqualTo("rows_rejected");
+    }
+
+    @Test
+    void tellsMembersFromTotalsAndInstructions() {
+        UUID programmeId = programme(meals());
+
+        expect(200, upload(programmeId, "removeAbsent=true", """
+                household,name,subsidy,notes
+                Rua A,Ana,,Wheelchair ramp required
+                Rua B,Soma,5,e.g. no pork
+                ,Total mensal,5,
+                合计 共2人,,5,
+                """));
+
+        assertThat(byName(programmeId)).containsOnlyKeys("Ana", "Soma");
+    }
+
+    @Test
+    void paysAMergedSubsidyOnce() throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (HSSFWorkbook book = new HSSFWorkbook()) {
+            Sheet sheet = book.createSheet();
+            for (String line : List.of("户号,补贴,姓名", "H1,10,王芳", ",,李明")) {
+                var row = sheet.createRow(sheet.getPhysicalNumberOfRows());
+                for (String cell : line.split(",", -1)) {
+                    row.createCell(row.getPhysicalNumberOfCells()).setCellValue(cell);
+                }
+            }
+            sheet.addMergedRegion(CellRangeAddress.valueOf("A2:A3"));
+            sheet.addMergedRegion(CellRangeAddress.valueOf("B2:B3"));
+            book.write(file);
+        }
+        UUID programmeId = programme(meals());
+
+        JsonNode result = expect(200, asPlatform().post(imports(programmeId, ""), file.toByteArray(), "text/csv"))
+                .json();
+
+        assertThat(fen(result, "subsidy")).isEqualTo(1000);
+        assertThat(member(programmeId, "李明").path("household").asString()).isEqualTo("H1");
+    }
+
+    @Test
+    void findsMembersWhoWereAddedAgainByHandAndAddsANewNamesake() {
+        UUID programmeId = programme(meals());
+        String list = "number,name,phone\n1,Ana,\n,Rui,13800000032\n,Eva,13800000033\n";
+        expect(200, upload(programmeId, "columns=reference", list));
+        for (JsonNode member : byName(programmeId).values()) {
+            expect(
+                    204,
+                    asPlatform()
+                            .delete(members(programmeId) + "/"
+                                    + member.path("residentId").asString()));
+        }
+        expect(201, asPlatform().post(members(programmeId), Map.of("name", "Ana", "reference", "1")));
+        expect(201, asPlatform().post(members(programmeId), Map.of("name", "Rui", "phone", "+8613800000032")));
+
+        ApiResponse again = upload(programmeId, "columns=reference&removeAbsent=true", list + ",Eva,13900000099\n");
+
+        assertThat(Stream.of("/added", "/unchanged", "/absent").map(expect(200, again)::text))
+                .containsExactly("1", "2", "0");
     }
 
     @Nested

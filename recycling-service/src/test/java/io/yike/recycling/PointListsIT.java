@@ -3,12 +3,14 @@ package io.yike.recycling;
 import static io.yike.recycling.CrewVisits.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.jdbc.Row;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.ListImportRules;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
@@ -218,6 +220,25 @@ class PointListsIT extends RecyclingTestBase {
                     "name,lat,lng,material,count,litres,schedule",
                     "STREET A," + north + ",121.47101,glass,1,660,weekly",
                     "STREET B," + north + ",121.47202,glass,2,240,weekly");
+        }
+
+        @Test
+        void aRemovedBinStaysRemovedWhenItsNeighbourChanges() {
+            String file = String.join("\n", lines());
+            upload(false, file);
+            decideByHand();
+            Supplier<List<Integer>> litres = () -> jdbc.sql("""
+                    SELECT volume_litres FROM recycling_bin JOIN recycling_point USING (point_id)
+                    WHERE name = ? AND removed_at IS NULL""")
+                    .param(street + " B")
+                    .query(Row.to(row -> row.integer("volume_litres")))
+                    .list();
+
+            upload(false, file.replace(",2,240,", ",2,360,"));
+            assertThat(litres.get()).containsExactly(360);
+
+            upload(false, file.replace(",2,240,", ",3,360,"));
+            assertThat(litres.get()).containsExactly(360, 360);
         }
 
         @Override

@@ -183,6 +183,24 @@ class ChainCatalogueIT {
     }
 
     @Test
+    void takesOtherUnitsEqualPricesAndGoodsCalledTotal() {
+        branch("001");
+
+        JsonNode result = importFile("priceUnit=major", """
+                name,unit,price
+                Cola,bottle,3
+                Cola,box,60
+                Tea,box,3.5
+                Tea,box,3.50
+                Total 10 ml,box,4
+                Soma,box,5
+                """);
+
+        assertThat(result.path("rejected").asInt()).isZero();
+        assertThat(result.path("accepted").asInt()).isEqualTo(6);
+    }
+
+    @Test
     void readsNdjson() {
         UUID store = branch("7");
 

@@ -13,6 +13,7 @@ import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.TotalRows;
 import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.lists.WordFile;
@@ -68,6 +69,11 @@ public final class CourierList implements ListLayout {
     @Override
     public int maxRows() {
         return MAX_ROWS;
+    }
+
+    @Override
+    public boolean isTotal(TableRow row) {
+        return TotalRows.isTotalOfPeople(row);
     }
 
     @Override

@@ -91,17 +91,16 @@ public final class TableFile implements Closeable {
     ///
     /// @param places the position of each field's column
     public Table read(List<Integer> sheets, Map<String, Integer> places) throws IOException {
-        return read(sheets, places, false);
+        return readWithMergedCells(sheets, places, _ -> false);
     }
 
     /// Like [#read], but a cell that is merged over several rows applies to each, unless it is a count.
-    public Table readWithMergedCells(List<Integer> sheets, Map<String, Integer> places) throws IOException {
-        return read(sheets, places, true);
-    }
-
-    private Table read(List<Integer> sheets, Map<String, Integer> places, boolean fillsMerged) throws IOException {
+    ///
+    /// @param fillsMerged whether this holds for a field
+    public Table readWithMergedCells(List<Integer> sheets, Map<String, Integer> places, Predicate<String> fillsMerged)
+            throws IOException {
         Set<Integer> filled = places.entrySet().stream()
-                .filter(place -> fillsMerged && !columns.holdsCounts(place.getKey()))
+                .filter(place -> fillsMerged.test(place.getKey()) && !columns.holdsCounts(place.getKey()))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toSet());
         List<Part> parts = new ArrayList<>();

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ public class ApplyMemberList {
     /// What an import did or would do.
     ///
     /// @param rejected the rows with an error
-    /// @param absent the current members that no row lists
+    /// @param absent the current members that no row lists; none if the user has left rows out
     /// @param subsidy the sum of the listed members' subsidies, in minor units
     public record Applied(int added, int changed, int unchanged, int rejected, List<Member> absent, long subsidy) {}
 
@@ -106,8 +107,9 @@ public class ApplyMemberList {
             int rejected = 0;
             for (Map.Entry<TableRow, ListedMember> row : rows.entrySet()) {
                 try {
-                    if (apply(row.getValue(), find(row.getValue()))) {
-                        file.used(row.getKey(), row.getValue()::values);
+                    MemberDetails stored = apply(row.getValue(), find(row.getValue()));
+                    if (stored != null) {
+                        file.used(row.getKey(), row.getValue().showing(stored)::values);
                     } else {
                         file.skip(row.getKey(), "removed_since");
                     }
@@ -117,27 +119,42 @@ public class ApplyMemberList {
                 }
             }
             List<Member> absent = roster.members().stream()
-                    .filter(member -> member.isCurrent() && !listed.contains(member.id()))
+                    .filter(member -> member.isCurrent() && !listed.contains(member.id()) && !file.hasLeftOutRows())
                     .toList();
             return new Applied(added, changed, listed.size() - added - changed, rejected, absent, subsidy);
         }
 
         /// A row that an earlier file had means the same member, even one whose details were corrected since.
         private List<Member> candidates(ListedMember row) {
-            List<Member> matches = roster.candidates(row);
-            return earlier.find(row.key())
+            List<Member> matches = roster.candidates(row).stream()
+                    .filter(member -> !isNewNamesake(row, member))
+                    .toList();
+            List<Member> current = matches.stream().filter(Member::isCurrent).toList();
+            return earlier.find(row.keys().getFirst())
                     .filter(_ -> roster.ofResident(row.residentId()) == null)
                     .map(byId::get)
                     .filter(member -> row.residentId() == null || !member.hasAccount())
-                    .filter(member -> member.isCurrent() || matches.stream().noneMatch(Member::isCurrent))
+                    .filter(member -> member.isCurrent() || current.isEmpty())
                     .map(List::of)
-                    .orElse(matches);
+                    .orElse(current.isEmpty() ? matches : current);
+        }
+
+        /// A removed member has no phone number any more, and so fits every namesake.
+        private boolean isNewNamesake(ListedMember row, Member member) {
+            Optional<String> id = Optional.of(member.id().toString());
+            return !member.isCurrent()
+                    && row.phone() != null
+                    && row.reference() == null
+                    && row.residentId() == null
+                    && earlier.knows(member.id())
+                    && row.keys().stream().map(earlier::find).noneMatch(id::equals);
         }
 
         private @Nullable Member find(ListedMember row) {
             List<Member> candidates = candidates(row);
             Member match = candidates.isEmpty() ? null : candidates.getFirst();
-            if (candidates.size() > 1 || (match == null && !wasErased(row) && roster.hasDoubtfulNamesake(row, meant))) {
+            boolean isCurrent = match != null && match.isCurrent();
+            if (candidates.size() > 1 || (!isCurrent && roster.hasDoubtfulNamesake(row, meant))) {
                 throw new UnusableRow("member_unclear");
             }
             if (match != null && listed.contains(match.id())) {
@@ -146,15 +163,11 @@ public class ApplyMemberList {
             return match;
         }
 
-        private boolean wasErased(ListedMember row) {
-            return earlier.had(row.key()) && earlier.find(row.key()).isEmpty();
-        }
-
-        /// Returns false if the row's member was erased or removed, and stays so.
-        private boolean apply(ListedMember row, @Nullable Member before) throws UnclearList {
+        /// Returns the member's details afterwards; null if the member was erased or removed, and stays so.
+        private @Nullable MemberDetails apply(ListedMember row, @Nullable Member before) throws UnclearList {
             boolean isCurrent = before != null && before.isCurrent();
-            if (before == null ? wasErased(row) : !isCurrent && !returns(row, before)) {
-                return false;
+            if (before == null ? earlier.wasErased(row.keys()) : !isCurrent && !returns(row, before)) {
+                return null;
             }
             MemberDetails details = before != null && isCurrent
                     ? changedDetails(row, before)
@@ -168,13 +181,13 @@ public class ApplyMemberList {
             }
             Map<String, String> said = row.values();
             said.put(LISTED, YES);
-            earlier.remember(row.key(), after.id(), said);
+            earlier.remember(row.keys(), after.id(), said);
             listed.add(after.id());
             meant.add(after.id());
             subsidy += details.subsidy();
             added += isCurrent ? 0 : 1;
             changed += isCurrent && !after.equals(before) ? 1 : 0;
-            return true;
+            return details;
         }
 
         private boolean returns(ListedMember row, Member removed) throws UnclearList {

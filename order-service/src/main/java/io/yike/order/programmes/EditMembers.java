@@ -62,6 +62,9 @@ public class EditMembers {
             // A repeated or outdated request must not add the account that was just unlinked as a new member.
             before = members.findMoved(programmeId, residentId, details.name()).orElse(null);
         }
+        if (residentId == null) {
+            before = roster.removedAs(details);
+        }
         if (roster.isTaken(details.reference(), before)) {
             return Optional.empty();
         }

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -110,6 +111,11 @@ public class ImportStores {
         public Imported apply(ListedStore row) {
             String reference = row.reference();
             String key = BranchNames.key(reference) + ' ' + BranchNames.key(Objects.requireNonNullElse(row.name(), ""));
+            List<String> keys = Stream.concat(
+                            Stream.of(key),
+                            Stream.ofNullable(row.values().get("address"))
+                                    .map(address -> BranchNames.key(reference) + " at " + BranchNames.key(address)))
+                    .toList();
             Optional<UUID> known = names.findByReference(reference)
                     .or(() -> Optional.ofNullable(row.name())
                             .flatMap(names::findByName)
@@ -129,12 +135,12 @@ public class ImportStores {
                         .or(() -> known)
                         .flatMap(stores::lock)
                         .filter(found -> chainId.equals(found.profile().chainId()));
-                if (store.isEmpty() && earlier.had(key)) {
+                if (store.isEmpty() && keys.stream().anyMatch(earlier::had)) {
                     throw new UnusableRow("reference", "removed_since", "The store has left the chain");
                 }
                 Imported result = store.map(found -> edit(row, found)).orElseGet(() -> register(row));
                 if (!isDryRun) {
-                    earlier.remember(key, Objects.requireNonNull(result.storeId()), row.values());
+                    earlier.remember(keys, Objects.requireNonNull(result.storeId()), row.values());
                     earlier.save();
                 }
                 return result;

@@ -14,6 +14,7 @@ import io.yike.tables.lists.ColumnChoice;
 import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.TotalRows;
 import io.yike.tables.lists.UnusableRow;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -68,6 +69,11 @@ class BorrowerList implements ListKind {
     }
 
     @Override
+    public boolean isTotal(TableRow row) {
+        return TotalRows.isTotalOfPeople(row);
+    }
+
+    @Override
     public Columns fields() {
         return LendingColumns.BORROWERS;
     }
@@ -100,7 +106,7 @@ class BorrowerList implements ListKind {
                         .flatMap(people::findById)
                         .or(() -> people.find(person))
                         .orElse(null);
-                if (known == null && earlier.had(key)) {
+                if (known == null && (earlier.had(key) || earlier.wasErased(ListedPeople.keys(person)))) {
                     throw new UnusableRow("removed_since");
                 }
                 if (known != null && listed.contains(known.residentId())) {
@@ -124,7 +130,7 @@ class BorrowerList implements ListKind {
                         ? borrowers.newBorrower(
                                 facility.id(), person, groups.stream().sorted().toList())
                         : update(known, edited(known, person, changes));
-                earlier.remember(key, saved.residentId(), values);
+                earlier.remember(ListedPeople.keys(person), saved.residentId(), values);
                 boolean hasNewGroups = groups.size() > saved.groups().size();
                 if (hasNewGroups) {
                     facilities.setGroups(facility.id(), saved.residentId(), Set.copyOf(groups));

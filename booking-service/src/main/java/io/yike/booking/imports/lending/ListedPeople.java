@@ -96,6 +96,13 @@ final class ListedPeople {
                 + Objects.toString(person.number(), String.valueOf(person.phone()));
     }
 
+    /// Returns every such text, best first.
+    static List<String> keys(Borrower.Details person) {
+        return person.number() == null || person.phone() == null
+                ? List.of(key(person))
+                : List.of(key(person), key(new Borrower.Details(person.name(), person.phone(), null)));
+    }
+
     Optional<Borrower> findById(String residentId) {
         return Optional.ofNullable(byId.get(UUID.fromString(residentId)));
     }

@@ -24,6 +24,7 @@ import io.yike.tables.lists.ColumnChoice;
 import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.TotalRows;
 import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.lists.YesOrNo;
 import java.io.IOException;
@@ -80,6 +81,11 @@ class LoanList implements ListKind {
     }
 
     @Override
+    public boolean isTotal(TableRow row) {
+        return TotalRows.isTotalOfPeople(row);
+    }
+
+    @Override
     public Columns fields() {
         return LendingColumns.LOANS;
     }
@@ -107,6 +113,7 @@ class LoanList implements ListKind {
         Map<String, List<Unit>> unitsByLabel = tools.values().stream()
                 .flatMap(tool -> tool.units().stream())
                 .collect(Collectors.groupingBy(unit -> unit.code().toLowerCase(Locale.ROOT)));
+        EarlierImports earlierPeople = earlier.of("borrowers " + facility.id());
         Set<UUID> listed = new HashSet<>();
         List<UUID> unitIds = unitsByLabel.values().stream()
                 .flatMap(List::stream)
@@ -146,10 +153,15 @@ class LoanList implements ListKind {
                     if (known.isEmpty() && person.name().isEmpty()) {
                         throw new UnusableRow("name_missing");
                     }
+                    if (known.isEmpty() && earlierPeople.wasErased(ListedPeople.keys(person))) {
+                        throw new UnusableRow("removed_since");
+                    }
                     Borrower borrower = known.orElseGet(() -> borrowers.newBorrower(facility.id(), person, List.of()));
                     if (known.isEmpty()) {
                         newBorrowers.add(borrower);
                         people.remember(borrower);
+                        earlierPeople.remember(
+                                ListedPeople.keys(person), borrower.residentId(), ListedPeople.preview(person));
                     }
                     added.add(
                             new LendAtDesk.Request(borrower, new DeskLoan(unit.id(), span.start(), span.end(), true)));
@@ -166,6 +178,7 @@ class LoanList implements ListKind {
         // A dry run lends nothing, because an earlier loan that has passed the checks above is never refused.
         if (!file.isDryRun()) {
             borrowers.addAll(newBorrowers);
+            earlierPeople.save();
             if (!lendAtDesk.lend(facility, added, file.upload().actor()).stream()
                     .allMatch(LendAtDesk.Lending.Lent.class::isInstance)) {
                 throw Refusals.changedMeanwhile();

@@ -82,6 +82,11 @@ public final class EarlierImports {
         return recordByRow.containsKey(hash(key));
     }
 
+    /// Whether a row with any of these keys was a person who has been erased since.
+    public boolean wasErased(List<String> keys) {
+        return keys.stream().anyMatch(key -> had(key) && find(key).isEmpty());
+    }
+
     /// Returns the id of the record that the row was, even if the record has been renamed since.
     public Optional<String> find(String key) {
         return recordByRow.getOrDefault(hash(key), Optional.empty());
@@ -140,6 +145,20 @@ public final class EarlierImports {
             said.forEach((field, value) -> hashes.putLong(field).putLong(value));
             unsavedRecords.put(id, hashes.array());
         }
+    }
+
+    /// Like [#remember(String, Object, Map)], for a row that a later file may identify in several ways.
+    public void remember(List<String> keys, Object recordId, Map<String, String> listed) {
+        remember(keys.getFirst(), recordId, listed);
+        keys.stream()
+                .filter(key -> !find(key).equals(Optional.of(recordId.toString())))
+                .forEach(key -> unsavedRows.put(hash(key), recordId.toString()));
+    }
+
+    /// Loads what the imports of another list said, for a file that also adds records of that list. The caller saves
+    /// it.
+    public EarlierImports of(String otherList) {
+        return new EarlierImports(jdbc, otherList, questions);
     }
 
     /// Stores what was noted, in the transaction that changes the records.

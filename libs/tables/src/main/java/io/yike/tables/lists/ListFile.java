@@ -37,6 +37,11 @@ public record ListFile(
         return upload.isDryRun();
     }
 
+    /// Whether the user has chosen only some of the file's rows.
+    public boolean hasLeftOutRows() {
+        return table.log().skippedCount(RowChoice.LEFT_OUT) > 0;
+    }
+
     /// Returns a field's cell; empty if it is blank, or holds a placeholder such as `#N/A`.
     public static String cell(TableRow row, String field) {
         String cell = row.fields().getOrDefault(field, "");

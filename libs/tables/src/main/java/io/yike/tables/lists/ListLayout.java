@@ -1,6 +1,7 @@
 package io.yike.tables.lists;
 
 import io.yike.tables.Columns;
+import io.yike.tables.TableRow;
 import java.util.Set;
 
 /// How [ListReader] finds the sheet and the columns of one kind of list.
@@ -18,6 +19,20 @@ public interface ListLayout {
     /// How well a sheet with these fields fits; 0 if it does not. Sheets of the same rank make the import ask.
     default int rank(Set<String> fields) {
         return fields.size();
+    }
+
+    default boolean isTotal(TableRow row) {
+        return TotalRows.isTotal(row);
+    }
+
+    /// Whether the first rows may be the instructions and examples of a template.
+    default boolean mayBeTemplate() {
+        return true;
+    }
+
+    /// Whether a field's cell that is merged over several rows applies to each.
+    default boolean sharesMergedCell(String field) {
+        return true;
     }
 
     default int maxRows() {

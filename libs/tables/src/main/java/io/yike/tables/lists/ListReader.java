@@ -81,8 +81,10 @@ public final class ListReader {
             Heading heading = new Heading(first.content().sample().headings(), first.places())
                     .assigning(upload.options().columns(), fields);
             try (Table table = file.readWithMergedCells(
-                    sheets.stream().map(ListReader::number).toList(), heading.places())) {
-                List<TableRow> rows = RowChoice.bySite(readRows(table, first, kind.maxRows()), table, questions);
+                    sheets.stream().map(ListReader::number).toList(),
+                    heading.places(),
+                    field -> field.equals(RowChoice.FIELD) || kind.sharesMergedCell(field))) {
+                List<TableRow> rows = RowChoice.bySite(readRows(table, first, kind), table, questions);
                 rows = RowChoice.byChosenColumn(rows, table, questions);
                 return use.apply(
                         new ListFile(table, rows, first.content(), sheetNames(file, sheets), questions, upload));
@@ -107,18 +109,16 @@ public final class ListReader {
         return new Sheet(content, places, content.rows().isEmpty() ? 0 : kind.rank(places.keySet()));
     }
 
-    private static List<TableRow> readRows(Table table, Sheet first, int maxRows) throws IOException {
+    private static List<TableRow> readRows(Table table, Sheet first, ListLayout kind) throws IOException {
+        Map<Long, String> templateRows = kind.mayBeTemplate() ? first.content().templateRows() : Map.of();
         List<TableRow> rows = new ArrayList<>();
         for (TableRow row = table.next(); row != null; row = table.next()) {
-            String reason = row.flaw() != null
-                    ? "unreadable"
-                    : TotalRows.isTotal(row)
-                            ? "note"
-                            : first.content().templateRows().get(row.line());
+            String reason =
+                    row.flaw() != null ? "unreadable" : kind.isTotal(row) ? "note" : templateRows.get(row.line());
             if (reason != null) {
                 table.log().skipped(row, reason);
-            } else if (rows.size() == maxRows) {
-                throw UnclearList.tooLarge(maxRows, "rows");
+            } else if (rows.size() == kind.maxRows()) {
+                throw UnclearList.tooLarge(kind.maxRows(), "rows");
             } else {
                 rows.add(row.held());
             }

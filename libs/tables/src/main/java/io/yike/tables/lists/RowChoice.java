@@ -19,6 +19,8 @@ final class RowChoice {
     /// The field that a user gives to a column, in any kind of list, to choose rows by it.
     static final String FIELD = "rowChoice";
 
+    static final String LEFT_OUT = "left_out";
+
     private static final String ALL = "*";
 
     /// A column with more values than this has names or addresses, rather than sites or marks.
@@ -75,7 +77,7 @@ final class RowChoice {
         }
         choice.values.forEach(value -> choice.offer("only:" + value, value, value::equalsIgnoreCase));
         choice.values.forEach(value -> choice.offer("except:" + value, value, cell -> !cell.equalsIgnoreCase(value)));
-        return choice.keep(questions.ask("rows", "A column chooses the rows", choice.options), table, "left_out");
+        return choice.keep(questions.ask("rows", "A column chooses the rows", choice.options), table, LEFT_OUT);
     }
 
     private void offer(String answer, String value, Predicate<String> isKept) {

@@ -54,9 +54,11 @@ class ImportMembers {
                 throw Wire.refused("nothing_imported", "No row of the file was imported", "body");
             }
             if (!file.isDryRun() && removeAbsent) {
-                if (rejected > 0) {
+                if (rejected > 0 || file.hasLeftOutRows()) {
                     throw Wire.refused(
-                            "rows_rejected", "Members are removed only if no row is rejected", "removeAbsent");
+                            "rows_rejected",
+                            "Members are removed only if no row is rejected or left out",
+                            "removeAbsent");
                 }
                 applyList.removeAbsent(programmeId, applied.absent(), earlier);
             }

@@ -11,6 +11,7 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.PersonCells;
+import io.yike.tables.lists.TotalRows;
 import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import java.math.BigDecimal;
@@ -72,7 +73,29 @@ final class MemberColumns {
                     List.of()))
             .withNumbers("subsidy");
 
-    static final ListLayout LAYOUT = () -> COLUMNS;
+    static final ListLayout LAYOUT = new ListLayout() {
+        @Override
+        public Columns fields() {
+            return COLUMNS;
+        }
+
+        @Override
+        public boolean isTotal(TableRow row) {
+            return TotalRows.isTotalOfPeople(row);
+        }
+
+        /// A note such as "ramp required" looks like an instruction, and a skipped member would count as absent.
+        @Override
+        public boolean mayBeTemplate() {
+            return false;
+        }
+
+        /// A household's subsidy must not be paid to each of its members.
+        @Override
+        public boolean sharesMergedCell(String field) {
+            return field.equals("household");
+        }
+    };
 
     private static final int MAX_NAME_LENGTH = 100;
     private static final int MAX_REFERENCE_LENGTH = 64;

@@ -1,11 +1,11 @@
 package io.yike.order.programmes.domain;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,12 +59,26 @@ public record ListedMember(
                 .appliedTo(existing);
     }
 
-    /// Returns the text by which the row is recognised in a later file.
-    public String key() {
-        return Stream.of(reference, phone, household)
-                .filter(Objects::nonNull)
-                .limit(1)
-                .collect(Collectors.joining("", name + '\n', ""));
+    /// Returns the texts by which the row is recognised in a later file, best first.
+    public List<String> keys() {
+        Map<String, String> values = values();
+        List<String> keys = Stream.of("reference", "phone", "household")
+                .filter(values::containsKey)
+                .map(field -> Roster.key(name + '|' + field + '|' + values.get(field)))
+                .toList();
+        return keys.isEmpty() ? List.of(Roster.key(name)) : keys;
+    }
+
+    /// Returns this row with a member's values in the fields that it states.
+    public ListedMember showing(MemberDetails stored) {
+        return new ListedMember(
+                residentId,
+                stored.name(),
+                reference == null ? null : stored.reference(),
+                phone == null ? null : stored.phone(),
+                household == null ? null : stored.household(),
+                subsidy == null ? null : Long.valueOf(stored.subsidy()),
+                first == null ? null : Boolean.valueOf(stored.first()));
     }
 
     public ListedMember withoutResidentId() {

@@ -47,6 +47,16 @@ public final class Roster {
         return residentId == null ? null : byResident.get(residentId);
     }
 
+    /// Returns the removed member with this name and reference; null if there is none.
+    public @Nullable Member removedAs(MemberDetails details) {
+        Member holder = details.reference() == null ? null : byReference.get(key(details.reference()));
+        return holder != null
+                        && !holder.isCurrent()
+                        && same(details.name(), holder.details().name())
+                ? holder
+                : null;
+    }
+
     /// Whether a member other than this one has the reference.
     public boolean isTaken(@Nullable String reference, @Nullable Member member) {
         Member holder = reference == null ? null : byReference.get(key(reference));
@@ -179,7 +189,7 @@ public final class Roster {
     }
 
     /// Normalises text for comparison, ignoring case, spaces and the width of characters.
-    private static String key(String text) {
+    static String key(String text) {
         return SPACES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);

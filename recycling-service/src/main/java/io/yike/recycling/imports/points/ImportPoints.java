@@ -215,13 +215,15 @@ public class ImportPoints {
                         case "place" -> point.place().metresTo(site.place()) > PointChange.MOVED_METRES;
                         default ->
                             listedBins.stream()
-                                    .anyMatch(bin -> bin.listed().field().equals(field) && bin.changesAnything());
+                                    .anyMatch(bin -> bin.listed().field().equals(field)
+                                            ? bin.changesAnything()
+                                            : bin.stored() == null
+                                                    && field.startsWith(
+                                                            bin.listed().field() + " #"));
                     });
             String name = point == null || fields.contains("name") ? listedName : point.name();
             Coordinate place = point == null || fields.contains("place") ? site.place() : point.place();
-            List<BinChange> bins = listedBins.stream()
-                    .filter(bin -> fields.contains(bin.listed().field()) || !bin.changesAnything())
-                    .toList();
+            List<BinChange> bins = PointChange.applied(site, listedBins, fields);
             String reason = known != null && known.isRetired()
                     ? "retired"
                     : storedBins.size()

@@ -57,15 +57,25 @@ record ListedSite(@Nullable String number, String name, Coordinate place, List<R
         return number + " " + degrees();
     }
 
-    /// Returns the site's values by field. The bins of each material are one value.
+    /// Returns the site's values by field. The bins of each material are one value, and each bin also has a
+    /// field that says only that it exists.
     Map<String, String> values() {
         Map<String, String> values = new HashMap<>(bins().stream()
                 .sorted(Comparator.comparing(ListedBin::text))
                 .collect(Collectors.groupingBy(
                         ListedBin::field, Collectors.mapping(ListedBin::text, Collectors.joining(", ")))));
+        existenceFields().forEach((field, bin) -> values.put(field, "+1"));
         values.put("place", degrees());
         values.put("name", name);
         return values;
+    }
+
+    /// Numbers the bins of each material, so that a file with one more has one more field.
+    Map<String, ListedBin> existenceFields() {
+        Map<String, Integer> counts = new HashMap<>();
+        Map<String, ListedBin> fields = new HashMap<>();
+        bins().forEach(bin -> fields.put(bin.field() + " #" + counts.merge(bin.field(), 1, Integer::sum), bin));
+        return fields;
     }
 
     private String degrees() {

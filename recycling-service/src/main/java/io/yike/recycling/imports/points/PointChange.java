@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -98,6 +99,28 @@ record PointChange(
                             toConnect(listed.get(i).sensor(), bin == null ? null : devices.get(bin.id())));
                 })
                 .toList();
+    }
+
+    /// Returns the changes that an import applies. A material gains no more bins than the file has gained, so that a
+    /// bin
+    /// which was removed by hand stays removed.
+    ///
+    /// @param fields those of [ListedSite#values] that have changed
+    static List<BinChange> applied(ListedSite site, List<BinChange> listed, Set<String> fields) {
+        List<String> gained = new ArrayList<>();
+        site.existenceFields().forEach((field, bin) -> {
+            if (fields.contains(field)) {
+                gained.add(bin.field());
+            }
+        });
+        List<BinChange> applied = new ArrayList<>();
+        for (BinChange bin : listed) {
+            String field = bin.listed().field();
+            if (bin.stored() == null ? gained.remove(field) : fields.contains(field) || !bin.changesAnything()) {
+                applied.add(bin);
+            }
+        }
+        return applied;
     }
 
     private static boolean isSame(Sensor sensor, @Nullable Sensor other) {

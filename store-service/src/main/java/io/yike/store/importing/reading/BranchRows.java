@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class BranchRows implements Catalogue {
     private static final int BRANCHES_SHOWN = 20;
     private static final int LONGEST_BRANCH = 64;
     private static final int MAX_SPELLINGS = 20_000;
+    private static final Pattern LAST_ZEROS = Pattern.compile("[.,]0+$|(?<=[.,][0-9])0$");
     private static final List<String> CODES = List.of("sku", "barcode", "otherCode");
 
     /// A file that can be read several times.
@@ -125,11 +127,13 @@ final class BranchRows implements Catalogue {
 
     /// An item with several prices for all stores suggests a column of branches that was not recognised.
     private void markSeveralPrices() {
-        Function<TableRow, String> item = row -> keys(row).collect(Collectors.joining("\n"));
+        Function<TableRow, String> item = row ->
+                keys(row).map(key -> key + '\n' + row.fields().get("unit")).collect(Collectors.joining());
         Map<String, String> firstPrices = new HashMap<>();
         Set<String> unclear = new HashSet<>();
         for (TableRow row : common) {
-            String price = row.fields().get("price");
+            String cell = row.fields().get("price");
+            String price = cell == null ? null : LAST_ZEROS.matcher(cell).replaceFirst("");
             if (price != null
                     && !firstPrices.computeIfAbsent(item.apply(row), _ -> price).equals(price)) {
                 unclear.add(item.apply(row));
