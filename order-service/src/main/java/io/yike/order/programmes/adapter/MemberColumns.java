@@ -84,13 +84,13 @@ final class MemberColumns {
             return TotalRows.isTotalOfPeople(row);
         }
 
-        /// A note such as "ramp required" looks like an instruction, and a skipped member would count as absent.
+        // A note such as "ramp required" looks like an instruction, and a skipped member would count as absent.
         @Override
         public boolean mayBeTemplate() {
             return false;
         }
 
-        /// A household's subsidy must not be paid to each of its members.
+        // A household's subsidy must not be paid to each of its members.
         @Override
         public boolean sharesMergedCell(String field) {
             return field.equals("household");
