@@ -220,7 +220,10 @@ class ClosedShopPageIT {
         String orderId = call(resident, "GET", "/v1/orders?limit=1", "null")
                 .at("/items/0/orderId")
                 .asString();
-        call(resident, "POST", "/v1/orders/" + orderId + "/cancel", "{\"reason\": \"changed_mind\"}");
+        String order = "/v1/orders/" + orderId;
+        JsonNode fee =
+                call(resident, "GET", order + "/cancellation-terms", "null").path("fee");
+        call(resident, "POST", order + "/cancel", "{\"reason\": \"changed_mind\", \"feeAtMost\": " + fee + "}");
     }
 
     /// Keeps the login, but runs none of the app's code.
