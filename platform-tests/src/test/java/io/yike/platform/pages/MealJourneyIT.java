@@ -35,7 +35,7 @@ class MealJourneyIT {
         String name = "Wang " + UUID.randomUUID().toString().substring(0, 6);
         go(office, "/city/?view=programmes");
         link(office, "Lunch for older people").click();
-        byte[] list = ("姓名,补贴金额\n" + name + ",7.00\n").getBytes(Charset.forName("GBK"));
+        byte[] list = ("姓名,补贴金额,户号,备注\n" + name + ",7.00,,每天中午到社区食堂用餐的老人\n").getBytes(Charset.forName("GBK"));
         office.locator("input[type=file]").setInputFiles(new FilePayload("list.csv", "text/csv", list));
         button(office, "Import 1 member").click();
         link(office, name).click();
