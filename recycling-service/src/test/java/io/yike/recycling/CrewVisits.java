@@ -74,7 +74,7 @@ final class CrewVisits {
     }
 
     /// Returns the sums by party of all ledger entries of the resident's pickups and their changes. The resident's own
-    /// party is `resident`, a crew's is `crew`, and sums of zero are left out.
+    /// party is "resident", a crew's is "crew", and sums of zero are left out.
     Map<String, Long> ledger(UUID residentId) {
         return jdbc
                 .sql("""

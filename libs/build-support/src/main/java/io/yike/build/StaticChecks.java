@@ -41,9 +41,7 @@ public final class StaticChecks {
             "--should-stop=ifError=FLOW",
             "-XDaddTypeAnnotationsToSymbol=true",
             "-Xplugin:ErrorProne -Xep:DefaultLocale:WARN -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"
-                    + " -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:JSpecifyExperimental=true"
-                    // These report a quoted value that resembles a parameter, and an early "return List.of()".
-                    + " -Xep:InvalidParam:OFF -Xep:MixedMutabilityReturnType:OFF");
+                    + " -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:JSpecifyExperimental=true");
 
     /** The check DefaultLocale applies to the lines that were written after this commit. */
     static final String BEFORE_LOCALE_CHECK = "4c7c2a35";

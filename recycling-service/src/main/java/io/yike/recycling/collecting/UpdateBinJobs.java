@@ -106,7 +106,7 @@ class UpdateBinJobs {
             jobBins.split(split.job().id(), ids.next(), split.binIds());
             jobBins.reconsider(Map.of(split.job().id(), split.job().urgency()));
         }
-        return changedCrews;
+        return List.copyOf(changedCrews);
     }
 
     /// Makes a bin due now, also if its job waits for another attempt.

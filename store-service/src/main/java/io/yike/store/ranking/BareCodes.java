@@ -68,7 +68,7 @@ public final class BareCodes {
                 }
             }
         }
-        return others;
+        return Set.copyOf(others);
     }
 
     private static boolean hasInStock(IndexedStore store, String code) {

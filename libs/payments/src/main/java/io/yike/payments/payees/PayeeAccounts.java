@@ -57,7 +57,7 @@ public final class PayeeAccounts {
 
     /// An account as the API shows it.
     ///
-    /// @param state `missing`, `unconfirmed` or `confirmed`
+    /// @param state "missing", "unconfirmed" or "confirmed"
     /// @param merchantId null if it is missing or a secret
     /// @param ways for each of the city's ways to pay at this provider, whether the account takes it
     /// @param deducts null if the provider cannot deduct

@@ -243,7 +243,7 @@ public record Order(
         return transition(next, at, new OrderEvent.Offered(at, Actor.SYSTEM, next.offer()));
     }
 
-    /// Handles a declined offer. The order stays `offered` until the next offer is made or routing fails.
+    /// Handles a declined offer. The order stays offered until the next offer is made or routing fails.
     public Decision declineOffer(UUID offerId, UUID storeId, String reason, Fault fault, Instant at) {
         return recordOfferOutcome(
                 new OrderEvent.OfferDeclined(at, Actor.store(storeId), offerId, storeId, reason, fault));

@@ -112,7 +112,7 @@ record Discount(ColumnContent column, Kind kind, @Nullable ColumnContent kinds, 
         if (Hint.isWrittenWithoutSpaces(column.heading())) {
             all.addFirst(Kind.SHARE);
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private String value() {

@@ -280,7 +280,7 @@ final class LineFields {
             }
             barcodes.add(part);
         }
-        return barcodes;
+        return List.copyOf(barcodes);
     }
 
     /// Parses the stock, or returns null if it is absent. Decimals are checked later, because they depend on the
