@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.UUID;
 
 /// Registers the store or courier of an application with the service that owns it.
-
 @FunctionalInterface
 public interface PartyRegistry {
 

@@ -5,7 +5,6 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 
 /// Problems with the field `phone` of a request.
-
 public final class PhoneProblems {
 
     private PhoneProblems() {}

@@ -1,11 +1,11 @@
 package io.yike.travel;
 
 import io.yike.osm.Earth;
+
 /// A point in WGS 84 degrees. [Datum] converts other datums once, at the API boundary.
 ///
 /// @param latitude −90 to 90
 /// @param longitude −180 to 180
-
 public record Coordinate(double latitude, double longitude) {
 
     public Coordinate {

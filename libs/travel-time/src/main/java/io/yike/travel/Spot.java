@@ -1,9 +1,9 @@
 package io.yike.travel;
 
 import io.yike.osm.Earth;
+
 /// A point in Earth-centred Cartesian coordinates, in metres. Distances need no trigonometry, and the poles and the
 /// 180th meridian need no special handling.
-
 public record Spot(double x, double y, double z) {
 
     public static Spot of(Coordinate point) {

@@ -1,8 +1,8 @@
 package io.yike.travel.streets;
 
 import io.yike.osm.Earth;
-/// The points of all edges, edge after edge. Two consecutive points of one edge are a segment.
 
+/// The points of all edges, edge after edge. Two consecutive points of one edge are a segment.
 final class EdgeShapes {
 
     private static final double UNITS_PER_DEGREE = 1e7;
