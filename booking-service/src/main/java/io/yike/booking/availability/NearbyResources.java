@@ -87,8 +87,8 @@ public class NearbyResources {
                 .list();
     }
 
-    /// Builds the query for resources near a place. Distances are great-circle distances (haversine formula, mean
-    /// Earth radius 6,371,008.8 m). A degree of latitude is 111,195 m everywhere, so an index narrows the search
+    /// Builds the query for resources near a place. Distances are great-circle distances (haversine formula) on
+    /// the sphere of [Earth]. A degree of latitude has the same length everywhere, so an index narrows the search
     /// by latitude first. Longitude is not used for that, because meridians converge. The facilities are
     /// materialized, so that their distances and names are not computed again for each resource. ASCII names skip
     /// `normalize`, which would leave them unchanged and take a third of the query's time.

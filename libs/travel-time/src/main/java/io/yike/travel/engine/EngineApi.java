@@ -1,5 +1,6 @@
 package io.yike.travel.engine;
 
+import io.yike.osm.Earth;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Mode;
 import io.yike.travel.StraightLineTravelTimes;
@@ -21,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 sealed interface EngineApi {
 
     /// An upper bound for plausible route lengths.
-    double EARTH_CIRCUMFERENCE_METRES = 40_075_017;
+    double EARTH_CIRCUMFERENCE_METRES = 2 * Math.PI * Earth.RADIUS_METRES;
 
     /// The maximum distance from a point to its nearest street. Engines snap a point to a street however far it
     /// is, so a farther point counts as off the map.
