@@ -1,5 +1,6 @@
 /// Warns about a place outside the city, which is usually a mistake.
 import { city } from '../city.js';
+import { METRES_PER_DEGREE } from '../distance.js';
 import { cityName, commonTexts, UserError } from '../i18n.js';
 import { texts } from './texts.js';
 
@@ -13,7 +14,7 @@ function kilometresOutside({ lat, lng }) {
   if (!city.bounds) return 0;
   const { south, west, north, east } = city.bounds;
   return (
-    111.2 *
+    (METRES_PER_DEGREE / 1000) *
     Math.hypot(
       Math.max(0, south - lat, lat - north),
       Math.max(0, west - lng, lng - east) * Math.cos((south * Math.PI) / 180),

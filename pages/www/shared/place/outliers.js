@@ -1,5 +1,6 @@
 /// Chooses the points that decide a map's view. A mistyped coordinate or a stray GPS fix must not empty it.
 import { city } from '../city.js';
+import { METRES_PER_DEGREE } from '../distance.js';
 
 /** @typedef {{lat: number, lng: number}} Point */
 
@@ -11,7 +12,8 @@ const [NEAR, FAR] = [5, 40];
  * @param {Point} other
  */
 const kilometres = (one, other) =>
-  111.2 * Math.hypot(one.lat - other.lat, (one.lng - other.lng) * Math.cos((one.lat * Math.PI) / 180));
+  (METRES_PER_DEGREE / 1000) *
+  Math.hypot(one.lat - other.lat, (one.lng - other.lng) * Math.cos((one.lat * Math.PI) / 180));
 /**
  * @param {number[]} values
  * @param {number} share
