@@ -19,6 +19,10 @@
 
 - step: Answer an import's questions
   contracts:
+    - POST /v1/chains/{chainId}/import-trials uncounted has another pattern
+    - POST /v1/chains/{chainId}/imports uncounted has another pattern
+    - POST /v1/stores/{storeId}/import-trials uncounted has another pattern
+    - POST /v1/stores/{storeId}/imports uncounted has another pattern
     - POST /v1/outlet-imports datum has another default
     - POST /v1/population-imports datum has another default
     - POST /v1/space-imports datum has another default

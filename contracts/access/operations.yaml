@@ -19,3 +19,5 @@ operations:
     any: {operator: translates the texts}
   listAttentionCounts:
     any: {service: writes the operators' digest}
+  getImportJob:
+    own: {self: the caller started the import}

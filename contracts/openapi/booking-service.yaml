@@ -500,10 +500,10 @@ paths:
         - {name: branch, in: query, description: 'The site whose rows are imported, or `*` for all rows. Required if the file names several sites.', schema: {type: string, minLength: 1, maxLength: 200}}
         - {name: otherStatus, in: query, description: 'What an unknown status word means for a unit: `good`, `damaged`, or `skip` to leave it out. Required if the file has such words.', schema: {type: string, pattern: '^(good|damaged|skip)$'}}
         - {name: pricePer, in: query, description: 'What the price column is: a fee per `booking`, `hour` or `day`, a `deposit`, or `none` of these, such as a replacement cost. Required if the file has prices.', schema: {type: string, pattern: '^(none|booking|hour|day|deposit)$'}}
-        - {name: descriptions, in: query, description: 'Whether to `publish` the descriptions to residents, without their HTML, or to `skip` them. Default: `skip`, because they can hold staff notes.', schema: {type: string, pattern: '^(publish|skip)$'}}
+        - {name: descriptions, in: query, description: 'Whether to `publish` the descriptions to residents, without their HTML, or to `skip` them. Required if the file has any, because they can hold staff notes.', schema: {type: string, pattern: '^(publish|skip)$'}}
         - {name: dateOrder, in: query, description: 'Whether a date such as `01/02/2027` begins with the `day` or the `month`. Required if both fit all dates of the file.', schema: {type: string, pattern: '^(day|month)$'}}
-        - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
-        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
       requestBody:
         required: true
         content:

@@ -261,16 +261,20 @@ paths:
       operationId: importOutlets
       summary: Import a register of outlets
       description: |-
-        Accepts delimited text (such as CSV), `.xlsx` or `.xls`. The header is the first line that names three known columns. The optional column `secondName` (or `name:en`, `英文名称`) has the name in a second language, and `secondAddress` (or `英文地址`) the address. A line that marks an outlet as permanently closed closes it. Importing the same file again changes nothing, but after a month it counts as a new sign of life for its outlets. A line whose coordinates were corrected moves its outlet; if that is uncertain, the line is marked for review (`maybe_moved`).
+        Accepts delimited text (such as CSV), `.xlsx` or `.xls`. The optional column `secondName` (or `name:en`, `英文名称`) has the name in a second language, and `secondAddress` (or `英文地址`) the address. A line that marks an outlet as permanently closed closes it. Importing the same file again changes nothing, but after a month it counts as a new sign of life for its outlets. A line whose coordinates were corrected moves its outlet; if that is uncertain, the line is marked for review (`maybe_moved`).
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {name: datum, in: query, description: 'Coordinate system of the file. Default: the one that the file names, otherwise `wgs84`. In a city whose usual datum is another, as in China, the file or the request must name it. A value that contradicts the file is rejected (`datum_conflict`).', schema: {type: string, enum: [wgs84, gcj02, bd09]}}
         - {name: trial, in: query, description: 'Dry run: validates the file and changes nothing. Default: false.', schema: {type: boolean, default: false}}
-        - {name: allSheets, in: query, description: 'Imports all sheets of a workbook that look like a register. Otherwise a workbook with several is rejected (`several_sheets`). Default: false.', schema: {type: boolean, default: false}}
+        - {name: allSheets, in: query, description: 'True has the effect of `sheet=*`. Default: false.', schema: {type: boolean, default: false}}
         - {name: name, in: query, description: The file name., schema: {type: string, minLength: 1, maxLength: 120}, example: register.csv}
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
+        - {$ref: 'common.yaml#/components/parameters/ListSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListCoordinates'}
+        - {$ref: 'common.yaml#/components/parameters/ListPartial'}
       requestBody:
         required: true
         content:
@@ -540,6 +544,10 @@ paths:
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
+        - {$ref: 'common.yaml#/components/parameters/ListSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListCoordinates'}
+        - {$ref: 'common.yaml#/components/parameters/ListPartial'}
       requestBody:
         required: true
         content:
@@ -635,7 +643,7 @@ paths:
       operationId: importSpaces
       summary: Import vacant spaces
       description: |-
-        Accepts delimited text (such as CSV), `.xlsx` or `.xls`, with a name or an address, and a location. An existing space with the same name nearby is left unchanged.
+        Accepts delimited text (such as CSV), `.xlsx` or `.xls`, with a name or an address, and a location. A row is an existing space if that has the same name and lies within 150 m. The row of a removed space is skipped.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
         - {name: datum, in: query, description: 'Coordinate system of the file. Default: the one that the file names, otherwise `wgs84`. In a city whose usual datum is another, as in China, the file or the request must name it. A value that contradicts the file is rejected (`datum_conflict`).', schema: {type: string, enum: [wgs84, gcj02, bd09]}}
@@ -643,6 +651,11 @@ paths:
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
+        - {$ref: 'common.yaml#/components/parameters/ListSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListCoordinates'}
+        - {$ref: 'common.yaml#/components/parameters/ListPartial'}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
       requestBody:
         required: true
         content:
@@ -766,6 +779,10 @@ paths:
         - {$ref: '#/components/parameters/FileColumns'}
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
+        - {$ref: 'common.yaml#/components/parameters/ListSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListCoordinates'}
+        - {$ref: 'common.yaml#/components/parameters/ListPartial'}
       requestBody:
         required: true
         content:
@@ -1540,7 +1557,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress}
     NoTable:
-      description: The body is not a table or its header lacks required columns (`malformed_request`), or a parameter is not valid (`validation_failed`).
+      description: The body is not a table, its header lacks required columns or a question needs an answer (`malformed_request`), or a parameter is not valid (`validation_failed`).
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1779,6 +1796,7 @@ components:
         unchanged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of lines that contained no new information.}
         ignoredColumns: {type: array, maxItems: 200, items: {type: string}, description: Columns of the file that were not read.}
         reading: {$ref: '#/components/schemas/TableReading'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: What the file leaves open. Only in the response to the upload.}
         importedAt: {type: string, format: date-time, description: When the file was imported.}
     SameOutlet:
       type: object
@@ -1940,6 +1958,7 @@ components:
         places: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of locations that the population is distributed over.}
         skipped: {type: integer, format: int32, minimum: 0, maximum: 2000000000, description: Number of lines without a location or a population. `reading` lists them.}
         reading: {$ref: '#/components/schemas/TableReading'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: What the file leaves open. Only in the response to the upload.}
         importedAt: {type: string, format: date-time, description: When the population was imported.}
     NewSpace:
       type: object
@@ -1968,9 +1987,11 @@ components:
       properties:
         added: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of new spaces.}
         known: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of spaces that already existed.}
+        changed: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Number of the `known` spaces that the file moves or changes.'}
         unplaced: {type: array, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 10000000}, description: 'Lines that do not identify a space or its location in the city; the first 1,000.'}
         unknownCategories: {type: array, maxItems: 100, items: {type: string}, description: Values of the category column that are not in the rulebook; the first 100.}
         reading: {$ref: '#/components/schemas/TableReading'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: What the file leaves open. Only in the response to the upload.}
     PlaceSearch:
       type: object
       additionalProperties: false
@@ -2021,6 +2042,7 @@ components:
         entries: {type: integer, format: int32, minimum: 0, description: Number of usable rows in the file.}
         replaced: {type: integer, format: int32, minimum: 0, description: Number of entries that the list had before.}
         reading: {$ref: '#/components/schemas/TableReading'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: What the file leaves open. Only in the response to the upload.}
     SpaceList:
       type: object
       additionalProperties: false
@@ -2584,6 +2606,9 @@ components:
       properties:
         items: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Circle'}, description: The circles.}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
+    ImportQuestion: {$ref: 'common.yaml#/components/schemas/ImportQuestion'}
+    ImportOption: {$ref: 'common.yaml#/components/schemas/ImportOption'}
+    ImportExample: {$ref: 'common.yaml#/components/schemas/ImportExample'}
     TableReading: {$ref: 'common.yaml#/components/schemas/TableReading'}
     TableColumn: {$ref: 'common.yaml#/components/schemas/TableColumn'}
     TableSampleRow: {$ref: 'common.yaml#/components/schemas/TableSampleRow'}

@@ -53,6 +53,11 @@ components:
         minLength: 3
         maxLength: 40
       example: '"7"'
+    ListSheet: {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all that fit equally well. Default: the sheet that fits best (`several_sheets` if that is unclear).', schema: {type: string, minLength: 1, maxLength: 200}}
+    ListRows: {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
+    ListExisting: {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
+    ListCoordinates: {name: coordinates, in: query, description: 'The grid and the order of the coordinates, as a dry run offers them in `questions`. Required if they can be read in several ways.', schema: {type: string, maxLength: 40}}
+    ListPartial: {name: partial, in: query, description: 'Set to `import` to import a list that its server has cut short. Required for such a list.', schema: {type: string, maxLength: 20}}
   schemas:
     Money:
       type: object
@@ -435,6 +440,29 @@ components:
         sampleRows: {type: array, items: {$ref: '#/components/schemas/TableSampleRow'}, description: 'The first five usable rows, and up to three later ones with letters outside ASCII.'}
         skippedCount: {type: integer, format: int64, description: 'Rows that were left out, without blank ones.'}
         skippedRows: {type: array, items: {$ref: '#/components/schemas/TableSkippedRow'}, description: 'The first 1,000 skipped rows.'}
+    ImportQuestion:
+      type: object
+      description: Something about a file that only the user can decide. An import without a needed answer fails with 400.
+      required: [parameter, options]
+      properties:
+        parameter: {type: string, description: The query parameter that takes the answer.}
+        options: {type: array, items: {$ref: '#/components/schemas/ImportOption'}, description: The possible answers. A dry run without an answer assumes the first.}
+        answer: {type: string, description: The parameter's value in the request. Absent if it was not set.}
+    ImportOption:
+      type: object
+      description: A possible answer to a question about a file.
+      required: [value, label, examples]
+      properties:
+        value: {type: string, description: The value for the parameter.}
+        label: {type: string, description: "The file's name for the column, branch or sheet. Empty if it has none."}
+        examples: {type: array, items: {$ref: '#/components/schemas/ImportExample'}, description: Up to three rows of the file.}
+    ImportExample:
+      type: object
+      description: A row as an answer would read it.
+      required: [name, value]
+      properties:
+        name: {type: string, description: The name in the row.}
+        value: {type: string, description: 'What the question is about, as text to show.'}
     TableColumn:
       type: object
       required: [heading, example]

@@ -77,10 +77,10 @@ paths:
         - {name: decimalMark, in: query, description: 'The decimal mark: `point` or `comma`. Default: detected.', schema: {type: string, pattern: '^(point|comma)$'}}
         - {name: encoding, in: query, description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content. Text that does not decode is refused with `encoding_unclear`.", schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}}
         - {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all sheets with the same headings. Default: the sheet that fits best.', schema: {type: string, minLength: 1, maxLength: 200}}
-        - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
         - {name: newPhone, in: query, description: 'Whether a known name with a new phone number is the `same` courier or an `other`. Required if the file has one, and lacks the former number.', schema: {type: string, maxLength: 20}}
         - {name: otherVehicle, in: query, description: 'The kind of vehicle that unknown words mean, such as `e_bike`, or `none` to leave them out. Required if the file has any.', schema: {type: string, maxLength: 20}}
-        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
       requestBody:
         required: true
         content:

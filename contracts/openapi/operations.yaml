@@ -25,6 +25,8 @@ tags:
     description: The settings and texts from which the operator's page makes a privacy notice and a language file.
   - name: Attention
     description: Counts of what waits for an operator.
+  - name: ImportJobs
+    description: The progress of the caller's imports.
 paths:
   /v1/services/{service}/dead-letters:
     parameters:
@@ -291,6 +293,28 @@ paths:
         '404': {$ref: '#/components/responses/OtherService'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/services/{service}/import-jobs/{key}:
+    parameters:
+      - {$ref: '#/components/parameters/Service'}
+    get:
+      tags: [ImportJobs]
+      operationId: getImportJob
+      summary: Get the progress of an import
+      description: Any import of a list that is sent with an `Idempotency-Key` is a job of its caller, in the service that has the route. It goes on if the connection is lost, and can be read for a day. An import that has not arrived, or that was refused, has no job.
+      parameters:
+        - {name: key, in: path, required: true, description: The `Idempotency-Key` of the import., schema: {type: string, maxLength: 128, pattern: '^[\x21-\x7E]+$'}, example: 7c4a8d09-ca37-4e6b-9a55-0d6c1a2f0b11}
+      responses:
+        '200':
+          description: The job.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportJob'}
+              example: {state: running, done: 1200, total: 5000, summary: {}}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
 components:
   securitySchemes:
     oauth2: {$ref: 'common.yaml#/components/securitySchemes/oauth2'}
@@ -486,6 +510,14 @@ components:
           description: Ids of the replayed dead letters.
           items: {type: string, format: uuid}
         left: {type: integer, format: int64, description: Number of matching dead letters that are still open.}
+    ImportJob:
+      type: object
+      required: [state, done, total]
+      properties:
+        state: {type: string, enum: [running, finished, stopped], description: '`stopped`: its process ended before it did. Send the import again; nothing is added twice.'}
+        done: {type: integer, format: int64, description: 'The rows that it has dealt with, or the stores for a catalogue. Updated once a second while it runs.'}
+        total: {type: integer, format: int64, description: The value that `done` will reach. 0 if that is unknown.}
+        summary: {type: object, additionalProperties: true, description: "The fields of the import's response, without its lists and objects. Empty until it has finished."}
   examples:
     Open:
       value: {deadLetterId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e01, service: order-service, state: open, eventId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e02, type: delivery.delivered.v1, subject: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2e03, error: 'java.lang.IllegalStateException: no such order', diedAt: '2026-11-23T10:00:00Z', message: '{"specversion":"1.0"}'}

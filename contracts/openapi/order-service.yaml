@@ -2774,8 +2774,8 @@ paths:
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
         - {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all sheets with the same headings. Default: the sheet that fits best.', schema: {type: string, minLength: 1, maxLength: 200}}
-        - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
-        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
       requestBody:
         required: true
         content:
@@ -5640,31 +5640,8 @@ components:
         absent: {type: integer, format: int32, description: 'Current members that no usable row lists. It is 0 if `rows` leaves any out, and `removeAbsent` is then refused.'}
         rejected: {type: integer, format: int32, description: 'Rows with an error. `reading.skippedRows` gives the reason: `unreadable`, `name_missing`, `text_too_long`, `code_mangled`, `phone_invalid`, `subsidy_invalid`, `currency_other`, `first_invalid`, `resident_invalid`, `member_twice`, `member_unclear` or `reference_taken`.'}
         subsidy: {$ref: '#/components/schemas/Money', description: The sum of the subsidies of the listed members for one period.}
-        questions: {type: array, items: {$ref: '#/components/schemas/MemberImportQuestion'}, description: 'What the file leaves open, with the answers of the request.'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What the file leaves open, with the answers of the request.'}
         reading: {$ref: '#/components/schemas/TableReading'}
-    MemberImportQuestion:
-      type: object
-      description: Something about a file that only the user can decide.
-      required: [parameter, options]
-      properties:
-        parameter: {type: string, description: 'The query parameter that takes the answer.'}
-        options: {type: array, items: {$ref: '#/components/schemas/MemberImportOption'}, description: 'The possible answers. A dry run without an answer assumes the first.'}
-        answer: {type: string, description: 'The value of the parameter in the request.'}
-    MemberImportOption:
-      type: object
-      description: A possible answer to a question about a file.
-      required: [value, label, examples]
-      properties:
-        value: {type: string, description: 'The value for the parameter.'}
-        label: {type: string, description: 'The name of the sheet, or the value of the cell.'}
-        examples: {type: array, items: {$ref: '#/components/schemas/MemberImportExample'}, description: 'Up to three rows of the file.'}
-    MemberImportExample:
-      type: object
-      description: A row that an answer applies to.
-      required: [name, value]
-      properties:
-        name: {type: string, description: 'The name in the row.'}
-        value: {type: string, description: 'The cell that the question is about.'}
     ProgrammeUse:
       type: object
       required: [orderId, state, dueAt, placedAt, namedBy, pieces, subsidy, memberPays]
@@ -6090,6 +6067,9 @@ components:
     Money: {$ref: 'common.yaml#/components/schemas/Money'}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     TimeWindow: {$ref: 'common.yaml#/components/schemas/TimeWindow'}
+    ImportQuestion: {$ref: 'common.yaml#/components/schemas/ImportQuestion'}
+    ImportOption: {$ref: 'common.yaml#/components/schemas/ImportOption'}
+    ImportExample: {$ref: 'common.yaml#/components/schemas/ImportExample'}
     TableReading: {$ref: 'common.yaml#/components/schemas/TableReading'}
     TableColumn: {$ref: 'common.yaml#/components/schemas/TableColumn'}
     TableSampleRow: {$ref: 'common.yaml#/components/schemas/TableSampleRow'}

@@ -1449,7 +1449,7 @@ paths:
         - {name: encoding, in: query, description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content. Text that does not decode is refused with `encoding_unclear`.", schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}}
         - {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all sheets with the same headings. Default: the sheet that fits best.', schema: {type: string, minLength: 1, maxLength: 200}}
         - {name: answers, in: query, description: 'The answers to the other questions, separated by commas, as in `litres.glass=2500,schedule.glass=every-2`. Default: none.', schema: {type: string, maxLength: 6000, pattern: '^[A-Za-z0-9.,:=_-]*$'}}
-        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
       requestBody:
         required: true
         content:

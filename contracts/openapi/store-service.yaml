@@ -372,12 +372,14 @@ paths:
         - {$ref: '#/components/parameters/FileDecimalMark'}
         - {$ref: '#/components/parameters/FileEncoding'}
         - {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all sheets with the same headings. Default: the sheet that fits best.', schema: {type: string, minLength: 1, maxLength: 200}}
-        - {name: datum, in: query, description: 'The datum of the coordinates in a table: `wgs84`, `gcj02` or `bd09`. Required in a city whose usual datum is not `wgs84`.', schema: {type: string, pattern: '^(wgs84|gcj02|bd09)$'}}
+        - {name: datum, in: query, description: 'The datum of the coordinates in a table: `wgs84`, `gcj02` or `bd09`. Required in a city whose usual datum is not `wgs84`, unless the file names it. A value that contradicts the file is rejected (`datum_conflict`).', schema: {type: string, pattern: '^(wgs84|gcj02|bd09)$'}}
         - {name: hours, in: query, description: 'The opening hours of new stores whose row in a table has none. Default: such rows are rejected.', schema: {type: string, minLength: 1, maxLength: 255}, example: '07:00-23:00'}
         - {name: radiusMetres, in: query, description: 'The delivery radius of new stores whose row in a table has none, in metres. Default: 3000.', schema: {type: integer, format: int32, minimum: 50, maximum: 20000, default: 3000}}
         - {name: chainOnly, in: query, description: 'The value of `chainOnly` for new stores whose row in a table has none. Default: false.', schema: {type: boolean, default: false}}
-        - {name: existing, in: query, description: 'What happens to records that differ from the file, and that no import has set: `keep` them, or `replace` their values. Required if there are any. Other records change only in the fields whose value has changed since their last import.', schema: {type: string, maxLength: 20}}
-        - {name: rows, in: query, description: 'Which rows to import, by their cell in the column that `columns` gives the field `rowChoice`: `only:VALUE`, `except:VALUE`, or `*` for all. Required if there is such a column.', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListCoordinates'}
+        - {$ref: 'common.yaml#/components/parameters/ListPartial'}
       requestBody:
         required: true
         content:
@@ -475,6 +477,8 @@ paths:
         - {$ref: '#/components/parameters/FileConfirmedLines'}
         - {$ref: '#/components/parameters/FileLineLicences'}
         - {$ref: '#/components/parameters/FileSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
         - {$ref: '#/components/parameters/FilePriceColumn'}
         - {$ref: '#/components/parameters/FileNameColumn'}
         - {$ref: '#/components/parameters/FileDiscount'}
@@ -523,6 +527,8 @@ paths:
         - {$ref: '#/components/parameters/FileConfirmedLines'}
         - {$ref: '#/components/parameters/FileLineLicences'}
         - {$ref: '#/components/parameters/FileSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
         - {$ref: '#/components/parameters/FilePriceColumn'}
         - {$ref: '#/components/parameters/FileNameColumn'}
         - {$ref: '#/components/parameters/FileDiscount'}
@@ -1554,6 +1560,8 @@ paths:
         - {$ref: '#/components/parameters/FileConfirmedLines'}
         - {$ref: '#/components/parameters/FileLineLicences'}
         - {$ref: '#/components/parameters/FileSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
         - {$ref: '#/components/parameters/FileBranch'}
         - {$ref: '#/components/parameters/FilePriceColumn'}
         - {$ref: '#/components/parameters/FileNameColumn'}
@@ -1611,6 +1619,8 @@ paths:
         - {$ref: '#/components/parameters/FileConfirmedLines'}
         - {$ref: '#/components/parameters/FileLineLicences'}
         - {$ref: '#/components/parameters/FileSheet'}
+        - {$ref: 'common.yaml#/components/parameters/ListRows'}
+        - {$ref: 'common.yaml#/components/parameters/ListExisting'}
         - {$ref: '#/components/parameters/FileBranch'}
         - {$ref: '#/components/parameters/FilePriceColumn'}
         - {$ref: '#/components/parameters/FileNameColumn'}
@@ -2766,8 +2776,8 @@ components:
       name: uncounted
       in: query
       description: >-
-        Which goods are sold without a count. `missing`: those that have never had a stock figure, and rows that the till marks as untracked. `all`: every row, whatever its stock. Default: only rows whose column `uncounted` is true.
-      schema: {type: string, pattern: '^(missing|all)$'}
+        Which goods are sold without a count. `missing`: those that have never had a stock figure, and rows that the till marks as untracked. `all`: every row, whatever its stock. `marked`: only rows whose column `uncounted` is true. Default: `marked`, but required if most new items of a till's file have no stock (`stock_unclear`).
+      schema: {type: string, pattern: '^(missing|all|marked)$'}
     FileAsk:
       name: ask
       in: query
@@ -3964,29 +3974,6 @@ components:
         unit: {$ref: '#/components/schemas/ItemUnit', description: How the item is sold.}
         size: {type: string, description: "The item's size, if it has one."}
         category: {type: string, description: "The item's category, if it has one."}
-    ImportQuestion:
-      type: object
-      description: Something about a file that only the store can decide.
-      required: [parameter, options]
-      properties:
-        parameter: {type: string, description: 'The query parameter that takes the answer: `sheet`, `branch`, `nameColumn`, `priceColumn`, `discount`, `addTax`, `visibilityColumn`, `soldBy`, `uncounted` or `priceUnit`.'}
-        options: {type: array, items: {$ref: '#/components/schemas/ImportOption'}, description: The possible answers.}
-        answer: {type: string, description: The parameter's value in the request. Absent if it was not set.}
-    ImportOption:
-      type: object
-      description: A possible answer to a question about a file.
-      required: [value, label, examples]
-      properties:
-        value: {type: string, description: The value for the parameter.}
-        label: {type: string, description: "The file's name for the column, branch or sheet. Empty if it has none."}
-        examples: {type: array, items: {$ref: '#/components/schemas/ImportExample'}, description: Up to three rows of the file.}
-    ImportExample:
-      type: object
-      description: A row as an answer would read it.
-      required: [name, value]
-      properties:
-        name: {type: string, description: The name of the row's item.}
-        value: {type: string, description: 'Its price or stock, as text to show.'}
     ImportDoubt:
       type: object
       description: A valid line that looks wrong. It is not listed again after its item has been imported that way.
@@ -4641,6 +4628,9 @@ components:
         nextCursor: {type: string, description: Absent on the last page.}
     GeoPoint: {$ref: 'common.yaml#/components/schemas/GeoPoint'}
     Money: {$ref: 'common.yaml#/components/schemas/Money'}
+    ImportQuestion: {$ref: 'common.yaml#/components/schemas/ImportQuestion'}
+    ImportOption: {$ref: 'common.yaml#/components/schemas/ImportOption'}
+    ImportExample: {$ref: 'common.yaml#/components/schemas/ImportExample'}
     TimeWindow: {$ref: 'common.yaml#/components/schemas/TimeWindow'}
     Problem: {$ref: 'common.yaml#/components/schemas/Problem'}
   securitySchemes:

@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>city-facts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>service-kit</artifactId>
     </dependency>
     <dependency>

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
-import io.yike.kit.testing.ListImportRules;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.ServiceTest;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,9 @@ class InventoryImportIT {
         assertThat(upload("tools?branch=Main", EXPORT).text("/fields/0/field")).isEqualTo("otherStatus");
         assertThat(upload("tools?branch=Moon", EXPORT).status()).isEqualTo(400);
 
-        ApiResponse imported = upload("tools?branch=Main&otherStatus=good", EXPORT);
+        assertThat(upload("tools?branch=Main&otherStatus=good", EXPORT).text("/fields/0/field"))
+                .isEqualTo("descriptions");
+        ApiResponse imported = upload("tools?branch=Main&otherStatus=good&descriptions=skip", EXPORT);
 
         assertThat(counts(imported)).isEqualTo("2 added, 0 changed, 0 unchanged");
         assertThat(reasons(imported)).containsExactly("other_site", "unit_gone");
@@ -272,7 +274,7 @@ class InventoryImportIT {
     }
 
     @Nested
-    class RulesForTools implements ListImportRules {
+    class RulesForTools implements EditedListRules {
 
         @Autowired
         private JdbcClient database;
@@ -288,8 +290,18 @@ class InventoryImportIT {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return InventoryImportIT.this.upload("tools?trial=" + isDryRun, file);
+        public String line(int number) {
+            return "Tool " + number + ",1,7";
+        }
+
+        @Override
+        public ApiClient client() {
+            return api.as(facility.keeper);
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/facilities/" + facility.id + "/imports/tools?trial=" + isDryRun;
         }
 
         @Override
@@ -307,7 +319,7 @@ class InventoryImportIT {
     }
 
     @Nested
-    class RulesForRooms implements ListImportRules {
+    class RulesForRooms implements EditedListRules {
 
         @Autowired
         private JdbcClient database;
@@ -323,8 +335,18 @@ class InventoryImportIT {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return InventoryImportIT.this.upload("rooms?trial=" + isDryRun, file);
+        public String line(int number) {
+            return "Room " + number + ",4";
+        }
+
+        @Override
+        public ApiClient client() {
+            return api.as(facility.keeper);
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/facilities/" + facility.id + "/imports/rooms?trial=" + isDryRun;
         }
 
         @Override

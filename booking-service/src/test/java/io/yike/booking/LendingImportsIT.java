@@ -2,7 +2,9 @@ package io.yike.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.ListImportRules;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -228,7 +231,56 @@ class LendingImportsIT extends AtTheToolShed {
     }
 
     @Nested
-    class RulesForBorrowers implements ListImportRules {
+    class RulesForLoans implements ListImportRules {
+
+        private UUID drills;
+
+        @Override
+        public List<String> lines() {
+            return List.of("label,borrower,due", "D-0,Ana Silva," + day(3), "D-1,Rui Costa," + day(5));
+        }
+
+        @Override
+        public String line(int number) {
+            return "D-%1$d,Person %1$d,%2$s".formatted(number, day(3));
+        }
+
+        @Override
+        public ApiClient client() {
+            return keeper;
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return shed.path + "/imports/loans?trial=" + isDryRun;
+        }
+
+        @Override
+        public Object stored() {
+            return list("/v1/bookings", "/residentName", "/state", "/end");
+        }
+
+        @BeforeEach
+        void addDrills() {
+            drills = facility.items("D", 260);
+        }
+
+        @Test
+        void anErasedBorrowerDoesNotReturnWithANewLoan() {
+            upload(false, lines().subList(0, 2));
+            takeBack(
+                    UUID.fromString(list("/v1/bookings", "/bookingId").getFirst()),
+                    unitsOf(drills).getFirst());
+            String ana = list(shed.path + "/borrowers", "/residentId").getFirst();
+            assertThat(keeper.delete(shed.path + "/borrowers/" + ana).status()).isEqualTo(204);
+
+            assertThat(outcome(upload(true, lines().getFirst() + "\nD-5,Ana Silva," + day(4))))
+                    .isEqualTo("0 0 0 removed_since");
+        }
+    }
+
+    @Nested
+    class RulesForBorrowers implements EditedListRules {
 
         @Autowired
         private JdbcClient database;
@@ -244,8 +296,18 @@ class LendingImportsIT extends AtTheToolShed {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return LendingImportsIT.this.upload("borrowers?trial=" + isDryRun, file);
+        public String line(int number) {
+            return "Person %1$d,13800009%1$d,".formatted(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return keeper;
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return shed.path + "/imports/borrowers?trial=" + isDryRun;
         }
 
         @Override

@@ -99,7 +99,7 @@ class CorrectedRegisterIT extends CityTestBase {
 
         assertThat(refused.status()).as(refused.body()).isEqualTo(400);
         assertThat(refused.text("/fields/0/field")).isEqualTo("datum");
-        assertThat(refused.body()).contains("required", "wgs84, gcj02 or bd09");
+        assertThat(refused.body()).contains("required", "gcj02, wgs84, bd09");
     }
 
     @Test

@@ -2,20 +2,29 @@ package io.yike.city;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.EditedListRules;
+import io.yike.kit.testing.ListImportRules;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Dry runs, assigned columns and damaged cells in the city's three imports.
+/// Dry runs, assigned columns and damaged cells in the city's imports.
 class FileImportsIT extends CityTestBase {
+
+    private static final AtomicInteger ROWS_OF_PLACES = new AtomicInteger();
 
     @Autowired
     private JdbcClient jdbc;
@@ -120,6 +129,177 @@ class FileImportsIT extends CityTestBase {
 
         assertThat(places.status()).isEqualTo(200);
         assertThat(places.body()).startsWith("kind,name,").hasLineCount(1);
+    }
+
+    @Test
+    void asksWhatAFileLeavesOpen() {
+        String repeated = "name,lat,lng,lat\nKiosk,31.151,121.611,31.152";
+
+        assertThat(post("/v1/space-imports?datum=wgs84", "a,b\n1,2").text("/fields/0/code"))
+                .isEqualTo("no_heading");
+        assertThat(post("/v1/space-imports?datum=wgs84", repeated).text("/fields/0/code"))
+                .isEqualTo("column_twice");
+        assertThat(post("/v1/space-imports?trial=true", "name,lat,lng\nKiosk,31.151,121.611")
+                        .text("/questions/0/parameter"))
+                .isEqualTo("datum");
+    }
+
+    /// Each test has its own row of places, 300 m from the next.
+    private final String north = String.format(Locale.ROOT, "%.3f", 31.01 + 0.003 * ROWS_OF_PLACES.getAndIncrement());
+
+    private final String mark = UUID.randomUUID().toString().substring(0, 8);
+
+    private String place(int number) {
+        return north + ",121." + number;
+    }
+
+    private Object rows(String sql) {
+        return jdbc.sql(sql).query().listOfRows();
+    }
+
+    @Nested
+    class RulesForOutlets implements ListImportRules {
+
+        @Override
+        public List<String> lines() {
+            return List.of(
+                    "name,kind,lat,lng",
+                    mark + " North,pharmacy," + place(701),
+                    mark + " Barber,hairdresser," + place(711));
+        }
+
+        @Override
+        public String line(int number) {
+            return UUID.randomUUID() + ",pharmacy," + place(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return city.operator();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/outlet-imports?datum=wgs84&trial=" + isDryRun;
+        }
+
+        @Override
+        public Object stored() {
+            return rows("SELECT outlet_id, name, closed_at, version FROM outlet ORDER BY outlet_id");
+        }
+
+        @Test
+        void anOldFileUndoesNoDecision() {
+            upload(false, lines());
+            jdbc.sql("UPDATE outlet SET name = 'Renamed', closed_at = now() WHERE name LIKE ?")
+                    .param(mark + "%")
+                    .update();
+            Object decided = stored();
+
+            assertThat(upload(false, lines()).text("/unchanged")).isEqualTo("2");
+            assertThat(stored()).isEqualTo(decided);
+        }
+    }
+
+    @Nested
+    class RulesForSpaces implements EditedListRules {
+
+        @Override
+        public List<String> lines() {
+            return List.of("name,area,lat,lng", mark + " Kiosk,18," + place(701), mark + " Hall,90," + place(711));
+        }
+
+        @Override
+        public String line(int number) {
+            return mark + number + ",20," + place(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return city.operator();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/space-imports?datum=wgs84&trial=" + isDryRun;
+        }
+
+        @Override
+        public Object stored() {
+            return rows("SELECT name, square_metres FROM idle_space WHERE removed_at IS NULL ORDER BY space_id");
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(",18,", ",24,");
+        }
+
+        @Override
+        public void decideByHand() {
+            UUID hall = jdbc.sql("SELECT space_id FROM idle_space WHERE name = ?")
+                    .param(mark + " Hall")
+                    .query(UUID.class)
+                    .single();
+            assertThat(client().delete("/v1/spaces/" + hall).status()).isEqualTo(204);
+        }
+    }
+
+    @Nested
+    class RulesForAddresses implements ListImportRules {
+
+        @Override
+        public List<String> lines() {
+            return List.of("estate,building,lat,lng", mark + ",1," + place(701), mark + ",2," + place(711));
+        }
+
+        @Override
+        public String line(int number) {
+            return mark + "," + number + "," + place(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return city.operator();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/address-imports?datum=wgs84&trial=" + isDryRun;
+        }
+
+        @Override
+        public Object stored() {
+            return rows("SELECT estate, building, latitude, longitude FROM address_entry ORDER BY estate, building");
+        }
+    }
+
+    @Nested
+    class RulesForThePopulation implements ListImportRules {
+
+        @Override
+        public List<String> lines() {
+            return List.of("district,people,lat,lng", "North,240," + place(701), "South,90," + place(711));
+        }
+
+        @Override
+        public String line(int number) {
+            return "North,5," + place(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return city.operator();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/population-imports?datum=wgs84&trial=" + isDryRun;
+        }
+
+        @Override
+        public Object stored() {
+            return rows("SELECT latitude, longitude, people FROM people_cell ORDER BY 1, 2");
+        }
     }
 
     private ApiResponse post(String path, String file) {

@@ -3,8 +3,9 @@ package io.yike.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.security.Role;
+import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
-import io.yike.kit.testing.ListImportRules;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.Tokens;
 import java.util.List;
 import java.util.UUID;
@@ -120,7 +121,7 @@ class CourierImportsIT extends Journey {
     }
 
     @Nested
-    class Rules implements ListImportRules {
+    class Rules implements EditedListRules {
 
         @Autowired
         private JdbcClient database;
@@ -136,8 +137,18 @@ class CourierImportsIT extends Journey {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return importList("trial=" + isDryRun, file);
+        public String line(int number) {
+            return "Rider %1$d,13800007%1$d,bicycle".formatted(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return town.fleet();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/courier-imports?trial=" + isDryRun;
         }
 
         @Override

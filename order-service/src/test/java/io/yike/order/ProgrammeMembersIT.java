@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
-import io.yike.kit.testing.ListImportRules;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.Tokens;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -374,7 +374,7 @@ class ProgrammeMembersIT extends ProgrammeJourney {
     }
 
     @Nested
-    class Rules implements ListImportRules {
+    class Rules implements EditedListRules {
 
         private UUID programmeId = new UUID(0, 0);
 
@@ -394,8 +394,18 @@ class ProgrammeMembersIT extends ProgrammeJourney {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return ProgrammeMembersIT.this.upload(programmeId, "trial=" + isDryRun, file);
+        public String line(int number) {
+            return "Person %1$d,7-%1$d,4".formatted(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return asPlatform();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return imports(programmeId, "trial=") + isDryRun;
         }
 
         @Override

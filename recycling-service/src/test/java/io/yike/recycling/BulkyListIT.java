@@ -5,8 +5,9 @@ import static io.yike.recycling.CrewVisits.with;
 import static io.yike.recycling.RecyclingFixture.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
-import io.yike.kit.testing.ListImportRules;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.recycling.pickups.EraseOldAddresses;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -144,7 +145,7 @@ class BulkyListIT extends WithBookedPickups {
     }
 
     @Nested
-    class Rules implements ListImportRules {
+    class Rules implements EditedListRules {
 
         private final String name = "Organ " + UUID.randomUUID();
 
@@ -159,8 +160,18 @@ class BulkyListIT extends WithBookedPickups {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return BulkyListIT.this.upload("?trial=" + isDryRun, file);
+        public String line(int number) {
+            return name + " " + number + ",10,5";
+        }
+
+        @Override
+        public ApiClient client() {
+            return city.operator();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/recycling-imports/items?trial=" + isDryRun;
         }
 
         @Override

@@ -4,8 +4,9 @@ import static io.yike.recycling.CrewVisits.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
-import io.yike.kit.testing.ListImportRules;
+import io.yike.kit.testing.EditedListRules;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -210,7 +211,7 @@ class PointListsIT extends RecyclingTestBase {
     }
 
     @Nested
-    class Rules implements ListImportRules {
+    class Rules implements EditedListRules {
 
         private final String north = "31.17" + STREETS.incrementAndGet() + "01";
 
@@ -218,8 +219,8 @@ class PointListsIT extends RecyclingTestBase {
         public List<String> lines() {
             return List.of(
                     "name,lat,lng,material,count,litres,schedule",
-                    "STREET A," + north + ",121.47101,glass,1,660,weekly",
-                    "STREET B," + north + ",121.47202,glass,2,240,weekly");
+                    street + " A," + north + ",121.47101,glass,1,660,weekly",
+                    street + " B," + north + ",121.47202,glass,2,240,weekly");
         }
 
         @Test
@@ -247,8 +248,18 @@ class PointListsIT extends RecyclingTestBase {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return PointListsIT.this.upload("answers=datum=wgs84&trial=" + isDryRun, file);
+        public String line(int number) {
+            return street + " " + number + "," + north + ",121." + (1000 + number) + ",glass,1,660,weekly";
+        }
+
+        @Override
+        public ApiClient client() {
+            return city.operator();
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/recycling-imports/points?answers=datum=wgs84&trial=" + isDryRun;
         }
 
         @Override

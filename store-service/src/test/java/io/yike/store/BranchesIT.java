@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.EventSender;
-import io.yike.kit.testing.ListImportRules;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.kit.testing.Tokens;
@@ -321,7 +321,7 @@ class BranchesIT {
     }
 
     @Nested
-    class Rules implements ListImportRules {
+    class Rules implements EditedListRules {
 
         @Override
         public List<String> lines() {
@@ -337,8 +337,18 @@ class BranchesIT {
         }
 
         @Override
-        public ApiResponse upload(boolean isDryRun, String file) {
-            return importList("datum=wgs84&trial=" + isDryRun, file);
+        public String line(int number) {
+            return "%1$d,Branch %1$d,Quay %1$d,31.23,121.47,24h,2500".formatted(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return chain;
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return path + "/store-imports?datum=wgs84&trial=" + isDryRun;
         }
 
         @Override
@@ -352,6 +362,16 @@ class BranchesIT {
                                     .json()
                                     .path("reach"))
                     .toList();
+        }
+
+        @Test
+        void aSoldBranchStaysAwayUnderANewName() {
+            upload(false, lines());
+            decideByHand();
+
+            ApiResponse again = upload(false, String.join("\n", lines()).replace("Market", "Old market"));
+
+            assertThat(again.text("/errors/0/code")).isEqualTo("removed_since");
         }
 
         @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -322,6 +324,43 @@ class ChainCatalogueIT {
     }
 
     @Test
+    void keepsWhatYikeSoldIfABranchsTillDoesNotRingItUp() {
+        UUID store = branch("001");
+        assertThat(city.pos(store)
+                        .put("/v1/stores/" + store + "/till", Map.of("ringsUpOrders", false))
+                        .status())
+                .isEqualTo(200);
+        String file = "branch,sku,name,price,onHand\n001,milk,Milk,3.50,10";
+        importFile("priceUnit=major", file);
+        UUID order = city.place("milk", 8);
+        String offer = "/v1/offers/" + city.awaitOffer(order, store);
+        city.pos(store).post(offer + "/accept");
+        city.pos(store).post(offer + "/ready");
+        city.complete(order, store);
+        city.awaitRouting(order, "completed");
+
+        importFile("priceUnit=major", file);
+        assertThat(shelf(store)).containsExactly("milk Milk 350 2");
+        importFile("priceUnit=major", file.replace(",10", ",9"));
+        assertThat(shelf(store)).containsExactly("milk Milk 350 1");
+    }
+
+    @Test
+    void changesNoBranchWhileALaterOneHasAnOpenQuestion() {
+        UUID first = branch("001");
+        UUID second = branch("002");
+        city.pos(second)
+                .put(
+                        "/v1/stores/" + second + "/items/milk",
+                        Map.of("name", "Fresh milk", "price", Map.of("amount", 300, "currency", "CNY")));
+
+        ApiResponse refused = chain.post(path + "/imports", "sku,name,price\nmilk,Milk,3.50", "text/csv");
+
+        assertThat(refused.text("/fields/0/field")).isEqualTo("existing");
+        assertThat(shelf(first)).isEmpty();
+    }
+
+    @Test
     void rowsWithoutABranchLeaveAVendingMachineAlone() {
         branch("001");
         UUID machine = city.store(
@@ -353,5 +392,54 @@ class ChainCatalogueIT {
                         + item.path("name").asString() + " " + item.at("/price/amount") + " " + item.path("onHand"))
                 .sorted()
                 .toList();
+    }
+
+    @Nested
+    class Rules implements EditedListRules {
+
+        private UUID store;
+
+        @BeforeEach
+        void openABranch() {
+            store = branch("001");
+        }
+
+        @Override
+        public List<String> lines() {
+            return List.of("sku,name,price", "milk,Milk,3.50", "tea,Tea,6.00");
+        }
+
+        @Override
+        public String line(int number) {
+            return "s%1$d,Sauce %1$d,2.50".formatted(number);
+        }
+
+        @Override
+        public ApiClient client() {
+            return chain;
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return path + (isDryRun ? "/import-trials" : "/imports") + "?priceUnit=major";
+        }
+
+        @Override
+        public Object stored() {
+            return shelf(store);
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of("Milk", "Whole milk");
+        }
+
+        @Override
+        public void decideByHand() {
+            city.pos(store)
+                    .put(
+                            "/v1/stores/" + store + "/items/milk",
+                            Map.of("name", "Fresh milk", "price", Map.of("amount", 350, "currency", "CNY")));
+        }
     }
 }

@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.store.indexing.StoreIndex;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// An import without parameters gets the same care as one on the page.
 @ServiceTest
@@ -30,6 +38,9 @@ class ImportDefaultsIT {
 
     @Autowired
     private StoreIndex index;
+
+    @Autowired
+    private JdbcClient jdbc;
 
     private StoreFixtures city;
     private UUID store;
@@ -49,6 +60,7 @@ class ImportDefaultsIT {
             SKU,Name,Price,Discount %/a,Lamp,2.50,/b,Hose,3.20,50     | discount_unclear     | discount=4:percent | 160
             SKU,Name,Price,Tax rate/a,Lamp,2.50,10%/b,Hose,3.20,10%   | price_tax_unclear    | addTax=rows        | 352
             sku,name,price,unit,weighed/b,Melon,3.20,piece,true       | sold_by_unclear      | soldBy=unit        | 320
+            SKU,Name,Price,Stock/a,Lamp,2.50,0/b,Hose,3.20,0/c,Saw,9.00,0 | stock_unclear   | uncounted=all      | 320
             """)
     void refusesAFileUntilItsQuestionIsAnswered(String rows, String code, String answer, int price) {
         ApiResponse refused = upload("", rows);
@@ -70,6 +82,112 @@ class ImportDefaultsIT {
 
         assertThat(upload("?confirmedLines=2", rows).text("/accepted")).isEqualTo("2");
         assertThat(upload("", rows).text("/accepted")).isEqualTo("2");
+    }
+
+    @Test
+    void asksOnceBeforeAFileChangesAnItemThatNoImportHasSet() {
+        upload("", "sku,name,price,onHand/tea,Tea,3.50,5");
+        jdbc.sql("DELETE FROM imported_record WHERE list = ?")
+                .param("items " + store)
+                .update();
+        edit("tea", Map.of("name", "Green tea"));
+        String morning = "sku,name,price,onHand/oil,Oil,9.00,1/tea,Tea,3.60,4";
+
+        assertThat(upload("", "sku,price,onHand/tea,3.55,6").text("/accepted")).isEqualTo("1");
+        assertThat(upload("", morning).text("/fields/0/field")).isEqualTo("existing");
+        assertThat(city.item(store, "oil").path("status").asInt()).isEqualTo(404);
+        upload("?existing=keep", morning);
+
+        assertThat(upload("", morning.replace("3.60", "3.70")).text("/accepted"))
+                .isEqualTo("2");
+        assertThat(shelf()).containsExactly("oil Oil 900 true", "tea Green tea 370 true");
+    }
+
+    @Test
+    void aRenamedItemIsNotTakenForOtherGoodsWhenItsPriceDoubles() {
+        upload("", "sku,name,price,onHand/tea,Tea,3.50,5");
+        edit("tea", Map.of("name", "龙井"));
+
+        upload("", "sku,name,price/tea,Tea,7.50");
+
+        assertThat(shelf()).containsExactly("tea 龙井 750 true");
+        assertThat(city.item(store, "tea").path("onHand").asInt()).isEqualTo(5);
+    }
+
+    @Test
+    void anItemThatAFileDroppedReturnsWithItsRow() {
+        String both = "sku,name,price,onSale/oil,Oil,9.00,true/tea,Tea,3.50,true";
+        upload("", both);
+        upload("?dropAbsent=true", "sku,name,price,onSale/oil,Oil,9.00,true");
+        assertThat(shelf()).contains("tea Tea 350 false");
+
+        upload("", both);
+
+        assertThat(shelf()).contains("tea Tea 350 true");
+    }
+
+    @Nested
+    class Rules implements EditedListRules {
+
+        @Override
+        public List<String> lines() {
+            return List.of("sku,name,price,category,onSale", "oil,Oil,9.00,Pantry,true", "tea,Tea,3.50,Drinks,true");
+        }
+
+        @Override
+        public String line(int number) {
+            return "s%1$d,Sauce %1$d,2.50,Pantry,true".formatted(number);
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(",Oil,", ",Sunflower oil,");
+        }
+
+        @Override
+        public ApiClient client() {
+            return city.pos(store);
+        }
+
+        @Override
+        public String path(boolean isDryRun) {
+            return "/v1/stores/" + store + (isDryRun ? "/import-trials" : "/imports") + "?priceUnit=major";
+        }
+
+        @Override
+        public Object stored() {
+            return List.of(shelf(), city.item(store, "oil").path("category").asString(""));
+        }
+
+        @Override
+        public void decideByHand() {
+            edit("oil", Map.of("name", "Cooking oil", "category", "Oils"));
+            edit("tea", Map.of("onSale", false));
+        }
+    }
+
+    private void edit(String sku, Map<String, Object> fields) {
+        Map<String, Object> item = new HashMap<>(Map.of(
+                "name",
+                city.item(store, sku).path("name"),
+                "price",
+                city.item(store, sku).path("price")));
+        item.putAll(fields);
+        ApiResponse saved = city.pos(store).put("/v1/stores/" + store + "/items/" + sku, item);
+        assertThat(saved.status()).as(saved.body()).isEqualTo(200);
+    }
+
+    private List<String> shelf() {
+        return city.pos(store)
+                .get("/v1/stores/" + store + "/items")
+                .json()
+                .path("items")
+                .valueStream()
+                .map(item -> Stream.of("/sku", "/name", "/price/amount", "/onSale")
+                        .map(field -> item.at(field).asString())
+                        .collect(Collectors.joining(" ")))
+                .sorted()
+                .toList();
     }
 
     /// @param rows separated by slashes

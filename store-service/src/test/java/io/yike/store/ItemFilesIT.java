@@ -8,6 +8,7 @@ import io.yike.kit.testing.EventSender;
 import io.yike.kit.testing.MutableClock;
 import io.yike.kit.testing.ServiceTest;
 import io.yike.payments.Money;
+import io.yike.store.importing.GoodsRequest;
 import io.yike.store.importing.ImportItems;
 import io.yike.store.importing.ImportLines;
 import io.yike.store.importing.ImportMode;
@@ -21,6 +22,7 @@ import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.inventory.domain.StockSource;
 import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Author;
+import io.yike.tables.lists.FileQuestions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -437,10 +439,15 @@ class ItemFilesIT {
                         stores.find(store).orElseThrow(),
                         startImport(),
                         lines,
-                        new ImportReview(false, Set.of(), Map.of(), Set.of()),
-                        new ImportMode(Author.PERSON, StockSource.SHELF, false),
-                        "hash"))
-                .isInstanceOf(ImportItems.ReadOutcome.Superseded.class);
+                        new GoodsRequest(
+                                false,
+                                "till",
+                                "key-" + store,
+                                "hash",
+                                new ImportReview(false, Set.of(), Map.of(), Set.of()),
+                                new ImportMode(
+                                        Author.PERSON, StockSource.SHELF, false, new FileQuestions(Map.of(), false)))))
+                .isEmpty();
         assertThat(price("milk")).isEqualTo(200);
     }
 

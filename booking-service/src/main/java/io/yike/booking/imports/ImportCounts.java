@@ -6,9 +6,4 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param unitsAdded null unless the list has tools
 public record ImportCounts(
-        int added, int changed, int unchanged, @Nullable Integer unitsAdded) {
-
-    public boolean hasNoEntries() {
-        return added + changed + unchanged == 0;
-    }
-}
+        int added, int changed, int unchanged, @Nullable Integer unitsAdded) {}

@@ -5,7 +5,7 @@ import io.yike.booking.facilities.domain.Facility;
 import io.yike.tables.TableReading;
 import io.yike.tables.lists.ImportQuestion;
 import io.yike.tables.lists.ListImports;
-import io.yike.tables.lists.ListReader;
+import io.yike.tables.lists.Upload;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +33,7 @@ public class ImportList {
     /// What an import changed, or would change.
     public record Report(ImportCounts counts, List<ImportQuestion> questions, TableReading reading) {}
 
-    public Report run(Facility facility, String list, ListReader.Upload upload) {
+    public Report run(Facility facility, String list, Upload upload) {
         ListKind kind = Objects.requireNonNull(kinds.get(list));
         return lists.run(kind, list + " " + facility.id(), upload, (file, earlier) -> {
             resources.lockInventory(facility.id());

@@ -6,8 +6,6 @@ import static io.yike.kit.wire.WireValues.timeOrNull;
 import io.yike.city.homes.Home;
 import io.yike.city.homes.MapHomes;
 import io.yike.city.imports.ImportMapOutlets;
-import io.yike.city.imports.ImportSettingsFactory;
-import io.yike.city.register.ImportSettings;
 import io.yike.city.register.Register;
 import io.yike.city.rules.Rules.Category;
 import io.yike.city.sites.Studies;
@@ -22,7 +20,6 @@ import io.yike.city.walking.Population.Census;
 import io.yike.city.walking.Population.PopulatedCell;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.GapMapApi;
 import io.yike.contracts.city.model.AreaJson;
 import io.yike.contracts.city.model.ChosenSiteJson;
@@ -58,6 +55,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class GapMapController implements GapMapApi {
 
+    private static final LongComputation ESTIMATES = new LongComputation("population-estimate");
+
     private static final LongComputation VIEWS = new LongComputation("gap-map");
     private static final int MAX_DISTRICTS = 2_000;
 
@@ -66,7 +65,7 @@ class GapMapController implements GapMapApi {
     private final Population population;
     private final Studies studies;
     private final ImportMapOutlets mapOutlets;
-    private final ImportSettingsFactory settingsFactory;
+
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final Ids ids;
@@ -78,7 +77,6 @@ class GapMapController implements GapMapApi {
             Population population,
             Studies studies,
             ImportMapOutlets mapOutlets,
-            ImportSettingsFactory settingsFactory,
             Idempotency idempotency,
             CurrentCaller currentCaller,
             Ids ids,
@@ -88,7 +86,7 @@ class GapMapController implements GapMapApi {
         this.population = population;
         this.studies = studies;
         this.mapOutlets = mapOutlets;
-        this.settingsFactory = settingsFactory;
+
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.ids = ids;
@@ -146,12 +144,12 @@ class GapMapController implements GapMapApi {
     public ResponseEntity<PopulationEstimateJson> estimatePopulation(
             String idempotencyKey, NewPopulationEstimateJson body) {
         currentCaller.get().require(Role.OPERATOR);
-        ImportSettings settings = settingsFactory.create("wgs84", settingsFactory.options(null, null, null));
-        return Uploads.IMPORTS.run(() -> {
+
+        return ESTIMATES.run(() -> {
             MapHomes map = cityHomes.get();
             boolean importsOutlets = Objects.requireNonNullElseGet(
                     body.getImportsOutlets(), () -> population.list().isEmpty());
-            Optional<Register> places = importsOutlets ? mapOutlets.read(settings) : Optional.empty();
+            Optional<Register> places = importsOutlets ? mapOutlets.read() : Optional.empty();
             return idempotency.once(
                     "estimatePopulation",
                     idempotencyKey,

@@ -1,13 +1,17 @@
 package io.yike.city.imports;
 
 import io.yike.city.imports.OutletImports.OutletImport;
-import io.yike.city.register.ImportSettings;
 import io.yike.city.register.MapRegister;
 import io.yike.city.register.Register;
+import io.yike.tables.ReadOptions;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.Upload;
+import io.yike.tables.places.ListedPlaces.Surroundings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Service;
@@ -20,8 +24,10 @@ public class ImportMapOutlets {
 
     private final ExportMapOutlets export;
     private final ImportOutlets importOutlets;
+    private final PlaceImports placeImports;
 
-    ImportMapOutlets(ExportMapOutlets export, ImportOutlets importOutlets) {
+    ImportMapOutlets(ExportMapOutlets export, ImportOutlets importOutlets, PlaceImports placeImports) {
+        this.placeImports = placeImports;
         this.export = export;
         this.importOutlets = importOutlets;
     }
@@ -32,15 +38,20 @@ public class ImportMapOutlets {
     public record Imported(UUID importId, int added) {}
 
     /// Reads the extract's places; empty if it has none. This takes long, so call it before the transaction.
-    public Optional<Register> read(ImportSettings settings) {
+    public Optional<Register> read() {
         String csv = export.csv();
         if (csv.equals(MapRegister.HEADER)) {
             return Optional.empty();
         }
         try {
             Path file = Files.createTempFile("yike-map-outlets", null);
+            Surroundings city = placeImports.surroundings();
+            Upload upload = new Upload(file, ReadOptions.in(city.country()), Map.of("datum", "wgs84"), false);
             try {
-                return Optional.of(Register.read(Files.writeString(file, csv), settings));
+                Files.writeString(file, csv);
+                try (ListFile list = ListFile.open(Register.LAYOUT, upload)) {
+                    return Optional.of(Register.read(list, city, placeImports.kinds()));
+                }
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -51,7 +62,8 @@ public class ImportMapOutlets {
 
     /// Imports the places in the caller's transaction.
     public Imported save(Register places) {
-        OutletImport outletImport = importOutlets.importRegister(places, NAME, false);
+        OutletImport outletImport =
+                importOutlets.importRegister(places, NAME, false).summary();
         return new Imported(outletImport.id(), outletImport.added());
     }
 }

@@ -75,11 +75,14 @@ class ImportOutlets {
         this.clock = clock;
     }
 
+    /// An import with the outcome of each line.
+    record Imported(OutletImport summary, List<ImportLine> lines) {}
+
     /// Imports the lines. Ambiguous lines are retried while other lines add information, so the order of lines does not
     /// matter.
     ///
-    /// @param trial a dry run, which changes no outlet
-    OutletImport importRegister(Register register, @Nullable String name, boolean trial) {
+    /// @param trial a dry run, which stores nothing
+    Imported importRegister(Register register, @Nullable String name, boolean trial) {
         MemoryBudget.hold((long) LINE_BYTES * register.lines().size());
         imports.prepareLargeImport();
         ImportRun run = new ImportRun(register.lines(), trial);
@@ -112,8 +115,10 @@ class ImportOutlets {
                 run.unchangedCount,
                 register.ignored(),
                 run.now);
-        imports.add(outletImport, run.lines);
-        return outletImport;
+        if (!trial) {
+            imports.add(outletImport, run.lines);
+        }
+        return new Imported(outletImport, run.lines);
     }
 
     /// The state and the counters of one running import.

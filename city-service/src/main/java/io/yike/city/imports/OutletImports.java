@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Stores outlet imports with the outcome of each line.
@@ -93,6 +94,7 @@ class OutletImports {
         }
     }
 
+    @Transactional
     void add(OutletImport outletImport, List<ImportLine> lines) {
         jdbc.sql("""
                         INSERT INTO outlet_import (import_id, name, trial, lines, taken, review, refused, added, merged,

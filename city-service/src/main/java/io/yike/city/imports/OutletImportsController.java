@@ -12,12 +12,10 @@ import io.yike.city.imports.OutletImports.Verdict;
 import io.yike.city.outlets.Outlet;
 import io.yike.city.outlets.Outlets;
 import io.yike.city.register.Entry;
-import io.yike.city.register.ImportSettings;
 import io.yike.city.register.Register;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.OutletImportsApi;
 import io.yike.contracts.city.model.ImportLineJson;
 import io.yike.contracts.city.model.ImportLinePageJson;
@@ -26,11 +24,12 @@ import io.yike.contracts.city.model.LineVerdictJson;
 import io.yike.contracts.city.model.OutletImportJson;
 import io.yike.contracts.city.model.OutletImportPageJson;
 import io.yike.contracts.city.model.SameOutletJson;
-import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.Upload;
 import io.yike.tables.wire.TableReadings;
 import io.yike.travel.Coordinate;
 import java.net.URI;
@@ -55,8 +54,9 @@ class OutletImportsController implements OutletImportsApi {
     private final OutletImports imports;
     private final Outlets outlets;
     private final Rulebooks rulebooks;
-    private final ImportSettingsFactory settingsFactory;
-    private final Idempotency idempotency;
+    private final PlaceImports placeImports;
+    private final ListImports lists;
+
     private final CurrentCaller currentCaller;
 
     OutletImportsController(
@@ -65,16 +65,17 @@ class OutletImportsController implements OutletImportsApi {
             OutletImports imports,
             Outlets outlets,
             Rulebooks rulebooks,
-            ImportSettingsFactory settingsFactory,
-            Idempotency idempotency,
+            PlaceImports placeImports,
+            ListImports lists,
             CurrentCaller currentCaller) {
         this.importOutlets = importOutlets;
         this.mapOutlets = mapOutlets;
         this.imports = imports;
         this.outlets = outlets;
         this.rulebooks = rulebooks;
-        this.settingsFactory = settingsFactory;
-        this.idempotency = idempotency;
+        this.placeImports = placeImports;
+        this.lists = lists;
+
         this.currentCaller = currentCaller;
     }
 
@@ -88,27 +89,37 @@ class OutletImportsController implements OutletImportsApi {
             @Nullable String name,
             @Nullable String columns,
             @Nullable String decimalMark,
-            @Nullable String encoding) {
-        currentCaller.get().require(Role.OPERATOR);
-        ImportSettings importSettings = settingsFactory.create(
-                datum, settingsFactory.options(columns, decimalMark, encoding).withAllSheets(allSheets));
-        String request = String.join(
-                " ",
-                String.valueOf(datum),
-                trial.toString(),
-                allSheets.toString(),
-                String.valueOf(name),
-                Uploads.hash(body) + importSettings.options().choices());
-        return Uploads.IMPORTS.run(() ->
-                idempotency.once("importOutlets", idempotencyKey, request, OutletImportJson.class, () -> {
-                    Register register = Uploads.read(body, file -> Register.read(file, importSettings));
-                    if (register.lines().isEmpty()) {
-                        throw Refusals.unprocessable("nothing_imported", "No line of the file was imported", "name");
-                    }
-                    OutletImport outletImport = importOutlets.importRegister(register, name, trial);
-                    return ResponseEntity.created(URI.create("/v1/outlet-imports/" + outletImport.id()))
-                            .body(json(outletImport).reading(TableReadings.json(register.reading())));
-                }));
+            @Nullable String encoding,
+            @Nullable String sheet,
+            @Nullable String rows,
+            @Nullable String coordinates,
+            @Nullable String partial) {
+        return placeImports.once(
+                "importOutlets",
+                idempotencyKey,
+                body,
+                OutletImportJson.class,
+                upload -> importRegister(allSheets ? upload.withAnswers(Map.of("sheet", "*")) : upload, name));
+    }
+
+    private ResponseEntity<OutletImportJson> importRegister(Upload upload, @Nullable String name) {
+        record ImportWithResponse(ImportOutlets.Imported imported, OutletImportJson json) {}
+        ImportWithResponse outcome = lists.run(Register.LAYOUT, "outlets", upload, (file, _) -> {
+            Register register = Register.read(file, placeImports.surroundings(), placeImports.kinds());
+            ImportOutlets.Imported imported = importOutlets.importRegister(register, name, file.isDryRun());
+            return new ImportWithResponse(
+                    imported,
+                    json(imported.summary())
+                            .reading(TableReadings.json(file.table().reading()))
+                            .questions(TableReadings.json(file.questions().list())));
+        });
+        if (upload.isDryRun()) {
+            // The lines of a dry run can be listed too.
+            imports.add(outcome.imported().summary(), outcome.imported().lines());
+        }
+        return ResponseEntity.created(
+                        URI.create("/v1/outlet-imports/" + outcome.json().getImportId()))
+                .body(outcome.json());
     }
 
     @Override

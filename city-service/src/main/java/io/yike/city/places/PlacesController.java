@@ -1,13 +1,10 @@
 package io.yike.city.places;
 
-import io.yike.city.addresses.AddressStyle;
+import io.yike.city.addresses.ListedAddress;
 import io.yike.city.addresses.Place;
-import io.yike.city.imports.ImportSettingsFactory;
+import io.yike.city.imports.PlaceImports;
 import io.yike.city.register.AddressTable;
-import io.yike.city.register.ImportSettings;
 import io.yike.city.wire.Places;
-import io.yike.city.wire.Refusals;
-import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.PlacesApi;
 import io.yike.contracts.city.model.AddressImportJson;
 import io.yike.contracts.city.model.AddressListJson;
@@ -15,14 +12,15 @@ import io.yike.contracts.city.model.FoundPlaceJson;
 import io.yike.contracts.city.model.FoundPlaceListJson;
 import io.yike.contracts.city.model.PlaceLookupJson;
 import io.yike.contracts.city.model.PlaceSearchJson;
-import io.yike.facts.CityFacts;
 import io.yike.kit.id.Ids;
-import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListImports;
 import io.yike.tables.wire.TableReadings;
 import io.yike.travel.Coordinate;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -40,28 +38,29 @@ class PlacesController implements PlacesApi {
 
     private final FindPlaces findPlaces;
     private final AddressList list;
-    private final ImportSettingsFactory settingsFactory;
-    private final Idempotency idempotency;
+    private final PlaceImports placeImports;
+    private final ListImports lists;
+
     private final CurrentCaller currentCaller;
-    private final CityFacts facts;
+
     private final Ids ids;
     private final Clock clock;
 
     PlacesController(
             FindPlaces findPlaces,
             AddressList list,
-            ImportSettingsFactory settingsFactory,
-            Idempotency idempotency,
+            PlaceImports placeImports,
+            ListImports lists,
             CurrentCaller currentCaller,
-            CityFacts facts,
             Ids ids,
             Clock clock) {
         this.findPlaces = findPlaces;
         this.list = list;
-        this.settingsFactory = settingsFactory;
-        this.idempotency = idempotency;
+        this.placeImports = placeImports;
+        this.lists = lists;
+
         this.currentCaller = currentCaller;
-        this.facts = facts;
+
         this.ids = ids;
         this.clock = clock;
     }
@@ -120,31 +119,29 @@ class PlacesController implements PlacesApi {
             Boolean trial,
             @Nullable String columns,
             @Nullable String decimalMark,
-            @Nullable String encoding) {
-        currentCaller.get().require(Role.OPERATOR);
-        ImportSettings importSettings =
-                settingsFactory.create(datum, settingsFactory.options(columns, decimalMark, encoding));
-        String request = Objects.requireNonNullElse(datum, facts.datum())
-                + Uploads.hash(body)
-                + (trial ? " trial" : "")
-                + importSettings.options().choices();
-        return Uploads.IMPORTS.run(() ->
-                idempotency.once("importAddresses", idempotencyKey, request, AddressImportJson.class, () -> {
-                    AddressTable table = Uploads.read(
-                            body,
-                            file -> AddressTable.read(file, importSettings, new AddressStyle(facts.country(), "")));
-                    int previousEntryCount =
-                            list.findImport().map(AddressList.Import::entries).orElse(0);
-                    if (!trial) {
-                        if (table.addresses().isEmpty()) {
-                            throw Refusals.unprocessable(
-                                    "nothing_imported", "No line of the file was imported", "address");
-                        }
-                        list.replace(ids.next(), table.addresses(), clock.instant());
-                    }
-                    return ResponseEntity.status(HttpStatus.CREATED)
-                            .body(new AddressImportJson(table.addresses().size(), previousEntryCount)
-                                    .reading(TableReadings.json(table.reading())));
-                }));
+            @Nullable String encoding,
+            @Nullable String sheet,
+            @Nullable String rows,
+            @Nullable String coordinates,
+            @Nullable String partial) {
+        return placeImports.once(
+                "importAddresses",
+                idempotencyKey,
+                body,
+                AddressImportJson.class,
+                upload -> lists.run(AddressTable.LAYOUT, "addresses", upload, (file, _) -> replace(file)));
+    }
+
+    private ResponseEntity<AddressImportJson> replace(ListFile file) throws IOException {
+        List<ListedAddress> addresses = AddressTable.read(file, placeImports.surroundings());
+        int replaced = list.findImport().map(AddressList.Import::entries).orElse(0);
+        file.requireUsedRows();
+        if (!file.isDryRun()) {
+            list.replace(ids.next(), addresses, clock.instant());
+        }
+        return ResponseEntity.status(HttpStatus.CREATED)
+                .body(new AddressImportJson(addresses.size(), replaced)
+                        .reading(TableReadings.json(file.table().reading()))
+                        .questions(TableReadings.json(file.questions().list())));
     }
 }

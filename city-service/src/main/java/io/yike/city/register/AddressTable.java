@@ -5,15 +5,13 @@ import io.yike.city.addresses.ListedAddress;
 import io.yike.memory.MemoryBudget;
 import io.yike.tables.Columns;
 import io.yike.tables.Columns.KeywordRule;
-import io.yike.tables.Table;
-import io.yike.tables.TableReading;
 import io.yike.tables.TableRow;
-import io.yike.tables.places.Area;
-import io.yike.tables.places.DatumChoice;
-import io.yike.tables.places.RawCoordinates;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListLayout;
+import io.yike.tables.places.ListedPlaces;
+import io.yike.tables.places.ListedPlaces.Surroundings;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// A city's list of estates, buildings and houses, as its offices keep it.
-public record AddressTable(List<ListedAddress> addresses, TableReading reading) {
+public final class AddressTable {
 
     private static final Columns COLUMNS = new Columns(
             Map.of(
@@ -53,6 +51,8 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
                     new KeywordRule("address", words("地址,坐落")),
                     new KeywordRule("community", words("小区名,楼盘名,所属小区,所在小区"))));
 
+    public static final ListLayout LAYOUT = new PlaceList(COLUMNS, /* takesUnreadableRows= */ false);
+
     private static final Pattern SEPARATOR = Pattern.compile("\\s*[、，,;；/|]\\s*");
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
     private static final Pattern ZERO_FRACTION = Pattern.compile("^(\\d+)[.,]0+$");
@@ -62,36 +62,21 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
     /// rebuilt, so both are counted here.
     private static final int ADDRESS_BYTES = 1_400;
 
-    /// The number of leading rows from which the city's bounds are estimated if none are set. Later rows are
-    /// streamed.
-    private static final int ROWS_TO_LOCATE_CITY = 20_000;
+    private AddressTable() {}
 
-    /// Reads the usable rows of a file.
-    ///
-    /// @param style joins a street and a house number that have columns of their own
-    /// @throws io.yike.tables.UnreadableTable if the file is no table with such columns
-    public static AddressTable read(Path file, ImportSettings importSettings, AddressStyle style) throws IOException {
-        try (Table table = Table.open(file, COLUMNS, importSettings.options())) {
-            var datums = new DatumChoice.Finder(table);
-            List<TableRow> first = new ArrayList<>();
-            TableRow row = Rows.next(table, datums);
-            for (; row != null && first.size() < ROWS_TO_LOCATE_CITY; row = Rows.next(table, datums)) {
-                first.add(row.held());
-            }
-            Area city = importSettings.cityOf(first);
-            List<ListedAddress> addresses = new ArrayList<>();
-            for (TableRow leadingRow : first) {
-                address(table, leadingRow, importSettings, city, style).ifPresent(addresses::add);
-            }
-            for (; row != null; row = Rows.next(table, datums)) {
-                address(table, row, importSettings, city, style).ifPresent(addresses::add);
-            }
-            return new AddressTable(addresses, table.reading());
+    /// Reads the usable rows of a file that was opened with [#LAYOUT].
+    public static List<ListedAddress> read(ListFile file, Surroundings city) throws IOException {
+        ListedPlaces places = new ListedPlaces(file, city);
+        AddressStyle style = new AddressStyle(city.country(), "");
+        List<ListedAddress> addresses = new ArrayList<>();
+        for (TableRow row = file.next(); row != null; row = file.next()) {
+            address(file, row.with(PlaceList.cells(row)), places, style).ifPresent(addresses::add);
         }
+        return addresses;
     }
 
     private static Optional<ListedAddress> address(
-            Table table, TableRow row, ImportSettings importSettings, Area city, AddressStyle style) {
+            ListFile file, TableRow row, ListedPlaces places, AddressStyle style) {
         String estate = cell(row, "community");
         String building = number(row, "building");
         String street = cell(row, "address");
@@ -100,13 +85,12 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
         if (street.isEmpty() && building.isEmpty()) {
             building = number;
         }
-        Optional<RawCoordinates> degrees = RawCoordinates.read(row.fields());
-        Optional<Coordinate> point = degrees.flatMap(
-                written -> written.within(city, importSettings.datum().of(row.fields())));
-        boolean isNamed = ListedAddress.isNamed(estate, building, address);
-        if (!isNamed || point.isEmpty()) {
-            String place = degrees.isEmpty() ? "place_missing" : "place_outside_city";
-            table.log().skipped(row, row.flaw() != null ? "unreadable" : isNamed ? place : "name_missing");
+        if (!ListedAddress.isNamed(estate, building, address)) {
+            file.skip(row, "name_missing");
+            return Optional.empty();
+        }
+        Optional<Coordinate> point = places.findOrSkip(row);
+        if (point.isEmpty()) {
             return Optional.empty();
         }
         List<String> aliases = SEPARATOR
@@ -116,7 +100,7 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
                 .toList();
         ListedAddress listed = new ListedAddress(estate, building, address, aliases, point.get());
         MemoryBudget.hold(ADDRESS_BYTES + (long) Character.BYTES * (estate + building + address + aliases).length());
-        table.log().used(row, () -> sample(listed));
+        file.used(row, () -> sample(listed));
         return Optional.of(listed);
     }
 
@@ -140,7 +124,7 @@ public record AddressTable(List<ListedAddress> addresses, TableReading reading) 
     }
 
     private static Map<String, String> sample(ListedAddress listed) {
-        return Rows.sample(
+        return PlaceList.sample(
                 listed.point(),
                 "community",
                 listed.estate(),

@@ -3,14 +3,13 @@ package io.yike.city.register;
 import io.yike.tables.Cells;
 import io.yike.tables.Columns;
 import io.yike.tables.Columns.KeywordRule;
-import io.yike.tables.Table;
-import io.yike.tables.TableReading;
 import io.yike.tables.TableRow;
-import io.yike.tables.places.Area;
-import io.yike.tables.places.RawCoordinates;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListLayout;
+import io.yike.tables.places.ListedPlaces;
+import io.yike.tables.places.ListedPlaces.Surroundings;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param unplaced the numbers of the lines that lack a name or a location in the city
 /// @param unknownKinds the words in the category column that match no category
-public record IdleSpaces(List<IdleSpace> spaces, List<Long> unplaced, List<String> unknownKinds, TableReading reading) {
+public record IdleSpaces(List<IdleSpace> spaces, List<Long> unplaced, List<String> unknownKinds) {
 
     private static final Columns COLUMNS = new Columns(
                     Map.of(
@@ -57,6 +56,8 @@ public record IdleSpaces(List<IdleSpace> spaces, List<Long> unplaced, List<Strin
                             new KeywordRule("address", List.of("地址", "位置", "门牌")),
                             new KeywordRule("name", List.of("名称", "铺位", "商铺", "编号"))))
             .withNumbers("area");
+    public static final ListLayout LAYOUT = new PlaceList(COLUMNS, /* takesUnreadableRows= */ true);
+
     private static final Pattern SEPARATOR = Pattern.compile("\\s*[、，,;；/|]\\s*");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final int LONGEST_NAME = 120;
@@ -65,60 +66,44 @@ public record IdleSpaces(List<IdleSpace> spaces, List<Long> unplaced, List<Strin
     ///
     /// @param kinds the categories that may open there; empty for any
     public record IdleSpace(
-            String name, Coordinate place, @Nullable Integer squareMetres, List<String> kinds) {}
+            TableRow row,
+            String name,
+            Coordinate place,
+            @Nullable Integer squareMetres,
+            List<String> kinds) {}
 
-    /// Reads a file of idle spaces.
-    ///
-    /// @throws io.yike.tables.UnreadableTable if the file is not a table with the required columns
-    public static IdleSpaces read(Path file, ImportSettings importSettings) throws IOException {
-        try (Table table = Table.open(file, COLUMNS, importSettings.options())) {
-            List<TableRow> rows = Rows.all(table);
-            Area city = importSettings.cityOf(rows);
-            List<IdleSpace> spaces = new ArrayList<>();
-            List<Long> unplaced = new ArrayList<>();
-            Set<String> unknown = new LinkedHashSet<>();
-            for (TableRow row : rows) {
-                Map<String, String> fields = row.fields();
-                String name = fields.getOrDefault("name", fields.getOrDefault("address", ""));
-                Optional<Coordinate> place = RawCoordinates.read(fields)
-                        .flatMap(degrees ->
-                                degrees.within(city, importSettings.datum().of(fields)));
-                if (name.isEmpty() || place.isEmpty()) {
-                    unplaced.add(row.line());
-                    table.log().skipped(row, reason(row, name));
-                    continue;
-                }
-                IdleSpace idle = new IdleSpace(
-                        Cells.cut(name, LONGEST_NAME),
-                        place.get(),
-                        Register.squareMetres(fields.getOrDefault("area", ""), table.decimalMark()),
-                        kinds(fields.getOrDefault("kinds", ""), importSettings.kinds(), unknown));
-                spaces.add(idle);
-                table.log().used(row, () -> sample(idle));
+    /// Reads a file that was opened with [#LAYOUT]. It skips the unusable rows, and the caller reports the others.
+    public static IdleSpaces read(ListFile file, Surroundings city, CategoryMatcher kinds) throws IOException {
+        ListedPlaces places = new ListedPlaces(file, city);
+        List<IdleSpace> spaces = new ArrayList<>();
+        List<Long> unplaced = new ArrayList<>();
+        Set<String> unknown = new LinkedHashSet<>();
+        for (TableRow row = file.next(); row != null; row = file.next()) {
+            Map<String, String> fields = PlaceList.cells(row);
+            String name = fields.getOrDefault("name", fields.getOrDefault("address", ""));
+            Optional<Coordinate> place = places.find(row);
+            if (name.isEmpty() || place.isEmpty()) {
+                unplaced.add(row.line());
+                file.skip(
+                        row,
+                        row.flaw() != null ? "unreadable" : name.isEmpty() ? "name_missing" : places.reasonFor(row));
+                continue;
             }
-            return new IdleSpaces(List.copyOf(spaces), List.copyOf(unplaced), List.copyOf(unknown), table.reading());
+            spaces.add(new IdleSpace(
+                    row.held(),
+                    Cells.cut(name, LONGEST_NAME),
+                    place.get(),
+                    Register.squareMetres(
+                            fields.getOrDefault("area", ""), file.table().decimalMark()),
+                    kinds(fields.getOrDefault("kinds", ""), kinds, unknown)));
         }
+        return new IdleSpaces(List.copyOf(spaces), List.copyOf(unplaced), List.copyOf(unknown));
     }
 
-    private static String reason(TableRow row, String name) {
-        if (row.flaw() != null) {
-            return "unreadable";
-        }
-        if (name.isEmpty()) {
-            return "name_missing";
-        }
-        return RawCoordinates.read(row.fields()).isEmpty() ? "place_missing" : "place_outside_city";
-    }
-
-    private static Map<String, String> sample(IdleSpace idle) {
-        return Rows.sample(
-                idle.place(),
-                "name",
-                idle.name(),
-                "area",
-                idle.squareMetres(),
-                "kinds",
-                String.join(",", idle.kinds()));
+    /// Returns a space's values by field, as the preview shows them.
+    public static Map<String, String> values(
+            String name, Coordinate place, @Nullable Integer squareMetres, List<String> kinds) {
+        return PlaceList.sample(place, "name", name, "area", squareMetres, "kinds", String.join(",", kinds));
     }
 
     /// Parses a cell into category codes. A space may separate two categories (`药店 理发`) or be part of one (`car

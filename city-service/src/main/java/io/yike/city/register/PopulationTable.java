@@ -3,18 +3,17 @@ package io.yike.city.register;
 import io.yike.tables.Cells;
 import io.yike.tables.Columns;
 import io.yike.tables.Figure;
-import io.yike.tables.ReadOptions;
-import io.yike.tables.Table;
-import io.yike.tables.TableReading;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListLayout;
 import io.yike.tables.places.Area;
-import io.yike.tables.places.DatumChoice;
-import io.yike.tables.places.RawCoordinates;
+import io.yike.tables.places.ListedPlaces;
+import io.yike.tables.places.ListedPlaces.Surroundings;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -73,9 +72,10 @@ public final class PopulationTable {
 
     private static final int LONGEST_NAME = 120;
 
-    private final Table table;
-    private final DatumChoice datum;
-    private final @Nullable Area city;
+    public static final ListLayout LAYOUT = new PlaceList(COLUMNS, /* takesUnreadableRows= */ false);
+
+    private final ListFile file;
+    private final ListedPlaces places;
 
     /// A cell or building. It has its own people, or belongs to a community.
     ///
@@ -89,56 +89,34 @@ public final class PopulationTable {
             @Nullable Double floorArea,
             String district) {}
 
-    /// The result of reading a file.
-    ///
-    /// @param used the number of rows that were passed on
-    /// @param skipped the number of other rows below the heading
-    public record Summary(int used, int skipped, TableReading reading) {}
-
-    private PopulationTable(Table table, DatumChoice datum, @Nullable Area city) {
-        this.table = table;
-        this.datum = datum;
-        this.city = city;
+    private PopulationTable(ListFile file, ListedPlaces places) {
+        this.file = file;
+        this.places = places;
     }
 
-    /// Reads a file and passes each usable row to `dwellings`.
+    /// Passes each usable row of a file that was opened with [#LAYOUT] to `dwellings`.
     ///
-    /// @param city the area in which rows must lie; null to accept any place
-    /// @throws io.yike.tables.UnreadableTable if the file is not a table with the required columns
-    public static Summary read(
-            Path file, DatumChoice datum, @Nullable Area city, ReadOptions options, Consumer<Dwelling> dwellings)
-            throws IOException {
-        try (Table table = Table.open(file, COLUMNS, options)) {
-            PopulationTable population = new PopulationTable(table, datum, city);
-            var datums = new DatumChoice.Finder(table);
-            int used = 0;
-            int skipped = 0;
-            for (TableRow row = Rows.next(table, datums); row != null; row = Rows.next(table, datums)) {
-                Optional<String> reason = population.processRow(row, dwellings);
-                if (reason.isPresent()) {
-                    table.log().skipped(row, reason.get());
-                    skipped++;
-                } else {
-                    used++;
-                }
+    /// @return the number of rows that it could not use, without totals and notes
+    public static int read(ListFile file, Surroundings city, Consumer<Dwelling> dwellings) throws IOException {
+        // The first rows of a sorted grid do not show how far the city extends.
+        Surroundings bounded = city.within(Objects.requireNonNullElse(city.knownArea(), Area.EARTH));
+        PopulationTable population = new PopulationTable(file, new ListedPlaces(file, bounded));
+        int skipped = 0;
+        for (TableRow row = file.next(); row != null; row = file.next()) {
+            Optional<String> reason = population.processRow(row.with(PlaceList.cells(row)), dwellings);
+            if (reason.isPresent()) {
+                file.skip(row, reason.get());
+                skipped++;
             }
-            return new Summary(used, skipped, table.reading());
         }
+        return skipped + Math.toIntExact(file.table().log().skippedCount("unreadable"));
     }
 
     /// Passes a usable row to `dwellings` and returns empty; otherwise returns the reason for skipping the row.
     private Optional<String> processRow(TableRow row, Consumer<Dwelling> dwellings) {
-        if (row.flaw() != null) {
-            return Optional.of("unreadable");
-        }
-        RawCoordinates degrees = RawCoordinates.read(row.fields()).orElse(null);
-        if (degrees == null) {
-            return Optional.of("place_missing");
-        }
-        Coordinate place = degrees.within(city == null ? Area.EARTH : city, datum.of(row.fields()))
-                .orElse(null);
+        Coordinate place = places.find(row).orElse(null);
         if (place == null) {
-            return Optional.of("place_outside_city");
+            return Optional.of(places.reasonFor(row));
         }
         Dwelling dwelling = new Dwelling(
                 row.line(),
@@ -155,21 +133,20 @@ public final class PopulationTable {
             return Optional.of("people_invalid");
         }
         dwellings.accept(dwelling);
-        table.log()
-                .used(
-                        row,
-                        () -> Rows.sample(
-                                place,
-                                "people",
-                                dwelling.people(),
-                                "community",
-                                dwelling.community(),
-                                "communityPeople",
-                                dwelling.communityPeople(),
-                                "floorArea",
-                                dwelling.floorArea(),
-                                "district",
-                                dwelling.district()));
+        file.used(
+                row,
+                () -> PlaceList.sample(
+                        place,
+                        "people",
+                        dwelling.people(),
+                        "community",
+                        dwelling.community(),
+                        "communityPeople",
+                        dwelling.communityPeople(),
+                        "floorArea",
+                        dwelling.floorArea(),
+                        "district",
+                        dwelling.district()));
         return Optional.empty();
     }
 
@@ -182,7 +159,7 @@ public final class PopulationTable {
         if (text == null) {
             return null;
         }
-        return Figure.read(text, table.decimalMark())
+        return Figure.read(text, file.table().decimalMark())
                 .map(figure -> figure.value().doubleValue())
                 .or(() -> SCIENTIFIC.matcher(text).matches()
                         ? Optional.of(Double.valueOf(text.replace(',', '.')))

@@ -4,21 +4,20 @@ import io.yike.city.addresses.AddressStyle;
 import io.yike.city.skills.SkillVocabulary;
 import io.yike.kit.time.DailyHours;
 import io.yike.kit.time.WeeklyHours;
+import io.yike.kit.wire.WireValues;
+import io.yike.memory.MemoryBudget;
 import io.yike.tables.Cells;
 import io.yike.tables.Columns;
 import io.yike.tables.Columns.KeywordRule;
 import io.yike.tables.DecimalMark;
 import io.yike.tables.Figure;
-import io.yike.tables.Table;
-import io.yike.tables.TableReading;
 import io.yike.tables.TableRow;
-import io.yike.tables.places.Area;
-import io.yike.tables.places.DatumChoice;
-import io.yike.tables.places.RawCoordinates;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListLayout;
+import io.yike.tables.places.ListedPlaces;
+import io.yike.tables.places.ListedPlaces.Surroundings;
 import io.yike.travel.Coordinate;
-import io.yike.travel.Datum;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// with a reason. Titles, blank rows, totals and notes do not count as lines.
 ///
 /// @param ignored the headings of the columns that are not read
-public record Register(List<Line> lines, List<String> ignored, TableReading reading) {
+public record Register(List<Line> lines, List<String> ignored) {
 
     private static final Columns COLUMNS = new Columns(
                     Map.ofEntries(
@@ -171,6 +170,8 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                             new KeywordRule("name", List.of("名称", "店名", "招牌", "商户", "name", "nome"))))
             .withNumbers("area");
 
+    public static final ListLayout LAYOUT = new PlaceList(COLUMNS, /* takesUnreadableRows= */ true);
+
     /// OpenStreetMap keys that hold a kind; an export has a column for each.
     private static final List<String> OSM_KEYS = List.of("shop", "amenity", "craft", "leisure");
 
@@ -192,29 +193,25 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
 
     private static final SkillVocabulary VOCABULARY = SkillVocabulary.bundled();
 
-    /// Reads a register file.
-    ///
-    /// @throws io.yike.tables.UnreadableTable if the file is not a table with the required columns
-    public static Register read(Path file, ImportSettings importSettings) throws IOException {
-        try (Table table = Table.open(file, COLUMNS, importSettings.options())) {
-            List<TableRow> rows = Rows.all(table);
-            Area city = importSettings.cityOf(rows);
-            List<Line> lines = new ArrayList<>();
-            for (TableRow row : rows) {
-                Line line = line(row, importSettings, city, table.decimalMark());
-                lines.add(line);
-                if (line.verdict() == Verdict.REFUSED) {
-                    table.log().skipped(row, row.flaw() == null ? "name_missing" : "unreadable");
-                } else {
-                    table.log().used(row, () -> sample(line.entry()));
-                }
+    /// Reads a file that was opened with [#LAYOUT].
+    public static Register read(ListFile file, Surroundings city, CategoryMatcher kinds) throws IOException {
+        ListedPlaces places = new ListedPlaces(file, city);
+        List<Line> lines = new ArrayList<>();
+        for (TableRow row = file.next(); row != null; row = file.next()) {
+            Line line = line(row, places, kinds, city.country(), file.table().decimalMark());
+            MemoryBudget.hold(row.heapBytes());
+            lines.add(line);
+            if (line.verdict() == Verdict.REFUSED) {
+                file.skip(row, row.flaw() == null ? "name_missing" : "unreadable");
+            } else {
+                file.used(row, () -> sample(line.entry()));
             }
-            return new Register(List.copyOf(lines), table.ignored(), table.reading());
         }
+        return new Register(List.copyOf(lines), file.table().ignored());
     }
 
     private static Map<String, String> sample(Entry entry) {
-        return Rows.sample(
+        return PlaceList.sample(
                 entry.place(),
                 "name",
                 entry.name(),
@@ -226,13 +223,20 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                 entry.address(),
                 "secondAddress",
                 entry.secondAddress(),
+                "district",
+                entry.district(),
+                "phone",
+                entry.phone(),
+                "hours",
+                entry.open() == null && entry.weekly() == null ? null : entry.hours(),
                 "area",
                 entry.squareMetres());
     }
 
-    private static Line line(TableRow row, ImportSettings importSettings, Area city, DecimalMark mark) {
+    private static Line line(
+            TableRow row, ListedPlaces places, CategoryMatcher kinds, String country, DecimalMark mark) {
         List<Flaw> flaws = new ArrayList<>();
-        Map<String, String> fields = row.fields();
+        Map<String, String> fields = PlaceList.cells(row);
         String secondName = fields.getOrDefault("secondName", "");
         String name = fields.getOrDefault("name", secondName);
         if (row.flaw() != null) {
@@ -245,11 +249,16 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                 .flatMap(key -> Stream.ofNullable(fields.get(key)))
                 .toList();
         String tradeText = fields.getOrDefault("kind", tags.isEmpty() ? "" : tags.getFirst());
-        Optional<String> kind = kind(fields, tags, name, importSettings.kinds());
+        Optional<String> kind = kind(fields, tags, name, kinds);
         if (kind.isEmpty()) {
             flaws.add(Flaw.KIND_UNKNOWN);
         }
-        Optional<Coordinate> place = place(fields, importSettings.datum(), city, flaws);
+        Optional<Coordinate> place = places.find(row);
+        if (place.isEmpty()) {
+            flaws.add(WireValues.constant(Flaw.class, places.reasonFor(row)));
+        } else if (places.isSwapped(row)) {
+            flaws.add(Flaw.PLACE_EXCHANGED);
+        }
         String code = fields.getOrDefault("code", "");
         Optional<String> creditCode = CreditCode.read(code);
         if (creditCode.isEmpty() && code.length() > 1) {
@@ -267,7 +276,7 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                 Cells.cut(name, LONGEST_NAME),
                 kind.orElse(null),
                 fields.getOrDefault("district", ""),
-                address(fields, importSettings.country()),
+                address(fields, country),
                 place.orElse(null),
                 creditCode.orElse(null),
                 fields.getOrDefault("phone", ""),
@@ -323,23 +332,5 @@ public record Register(List<Line> lines, List<String> ignored, TableReading read
                 .map(number -> Math.round(number.doubleValue()))
                 .orElse(0L);
         return metres > 0 && metres <= MAX_SQUARE_METRES ? Math.toIntExact(metres) : null;
-    }
-
-    /// Parses the location. Swaps latitude and longitude if only the swapped point lies in the city.
-    private static Optional<Coordinate> place(
-            Map<String, String> fields, DatumChoice datums, Area city, List<Flaw> flaws) {
-        RawCoordinates written = RawCoordinates.read(fields).orElse(null);
-        if (written == null) {
-            flaws.add(Flaw.PLACE_MISSING);
-            return Optional.empty();
-        }
-        Datum datum = datums.of(fields);
-        Optional<Coordinate> place = written.within(city, datum);
-        if (place.isEmpty()) {
-            flaws.add(Flaw.PLACE_OUTSIDE_CITY);
-        } else if (written.asWritten(city, datum).isEmpty()) {
-            flaws.add(Flaw.PLACE_EXCHANGED);
-        }
-        return place;
     }
 }

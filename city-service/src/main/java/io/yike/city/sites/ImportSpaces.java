@@ -3,21 +3,26 @@ package io.yike.city.sites;
 import io.yike.city.register.DatumShift;
 import io.yike.city.register.IdleSpaces;
 import io.yike.city.register.IdleSpaces.IdleSpace;
-import io.yike.city.register.ImportSettings;
 import io.yike.city.sites.Spaces.Space;
 import io.yike.kit.id.Ids;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.yike.tables.lists.EarlierImports;
+import io.yike.tables.lists.ListFile;
+import io.yike.travel.Coordinate;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.annotation.Transactional;
 
-/// Imports an office's list of idle spaces. Repeating it adds nothing; with another datum, it moves them.
+/// Imports an office's list of idle spaces. Repeating it adds nothing, and brings back no removed space. With another
+/// datum, it moves them.
 @Service
 class ImportSpaces {
 
@@ -34,44 +39,82 @@ class ImportSpaces {
         this.clock = clock;
     }
 
-    /// The numbers of added and already known spaces.
+    /// The numbers of added and of already known spaces.
     ///
-    /// @param file the parsed file
-    record Imported(int added, int known, IdleSpaces file) {}
+    /// @param changed the number of known spaces that the file moves or changes
+    record Imported(int added, int known, int changed) {}
 
-    /// Reads a file and adds its new spaces.
-    ///
-    /// @param trial a dry run: only counts them
-    @Transactional
-    public Imported read(Path file, ImportSettings importSettings, boolean trial) throws IOException {
-        IdleSpaces parsedFile = IdleSpaces.read(file, importSettings);
-        spaces.lock();
-        Map<String, List<Space>> spacesByName =
-                spaces.listAll().stream().collect(Collectors.groupingBy(Space::name, Collectors.toList()));
-        Instant now = clock.instant();
+    /// Saves the spaces, in the import's transaction.
+    Imported save(List<IdleSpace> listed, ListFile file, EarlierImports earlier) {
+        if (!file.isDryRun()) {
+            spaces.lock();
+        }
+        Map<String, List<Space>> vacant = byName(spaces.listAll());
+        Map<String, List<Space>> removed = byName(spaces.listRemoved());
+        Set<UUID> seen = new HashSet<>();
         int added = 0;
-        for (IdleSpace idle : parsedFile.spaces()) {
-            List<Space> sameNameSpaces = spacesByName.computeIfAbsent(idle.name(), _ -> new ArrayList<>());
-            if (sameNameSpaces.stream().anyMatch(space -> space.point().metresTo(idle.place()) <= SAME_SPACE_METRES)) {
+        int changed = 0;
+        for (IdleSpace idle : listed) {
+            Space before = find(vacant, idle).orElse(null);
+            if (before == null ? find(removed, idle).isPresent() : seen.contains(before.id())) {
+                file.skip(idle.row(), before == null ? "removed_since" : "listed_twice");
                 continue;
             }
-            Space shifted = sameNameSpaces.stream()
-                    .filter(space -> DatumShift.explains(space.point(), idle.place()))
-                    .findFirst()
-                    .orElse(null);
-            if (shifted != null) {
-                if (!trial) {
-                    spaces.move(shifted.id(), idle.place());
-                }
-            } else {
-                Space space = new Space(ids.next(), idle.name(), idle.place(), idle.squareMetres(), idle.kinds(), null);
-                if (!trial) {
-                    spaces.add(space, now);
-                }
-                sameNameSpaces.add(space);
+            Space stated = new Space(
+                    before == null ? ids.next() : before.id(),
+                    idle.name(),
+                    idle.place(),
+                    idle.squareMetres(),
+                    idle.kinds(),
+                    null);
+            Space after = before == null ? stated : edited(before, stated, earlier);
+            if (before == null) {
+                spaces.add(after, clock.instant());
+                vacant.computeIfAbsent(idle.name(), _ -> new ArrayList<>()).add(after);
                 added++;
+            } else if (!after.equals(before)) {
+                spaces.save(after);
+                changed++;
             }
+            seen.add(after.id());
+            earlier.remember(after.id().toString(), values(stated));
+            file.used(idle.row(), () -> values(after));
         }
-        return new Imported(added, parsedFile.spaces().size() - added, parsedFile);
+        return new Imported(added, seen.size() - added, changed);
+    }
+
+    private static Map<String, List<Space>> byName(List<Space> all) {
+        return all.stream().collect(Collectors.groupingBy(Space::name));
+    }
+
+    private static Optional<Space> find(Map<String, List<Space>> byName, IdleSpace idle) {
+        return byName.getOrDefault(idle.name(), List.of()).stream()
+                .filter(space -> isNear(space, idle.place()) || DatumShift.explains(space.point(), idle.place()))
+                .min(Comparator.comparingDouble(space -> space.point().metresTo(idle.place())));
+    }
+
+    private static boolean isNear(Space space, Coordinate place) {
+        return space.point().metresTo(place) <= SAME_SPACE_METRES;
+    }
+
+    private static Space edited(Space before, Space stated, EarlierImports earlier) {
+        Map<String, String> listed = values(stated);
+        listed.keySet().retainAll(Set.of("area", "kinds"));
+        Set<String> changes = earlier.changes(
+                before.id(),
+                before.name(),
+                listed,
+                field -> !Objects.equals(listed.get(field), values(before).get(field)));
+        return new Space(
+                before.id(),
+                before.name(),
+                (isNear(before, stated.point()) ? before : stated).point(),
+                (changes.contains("area") ? stated : before).squareMetres(),
+                (changes.contains("kinds") ? stated : before).categories(),
+                before.projectId());
+    }
+
+    private static Map<String, String> values(Space space) {
+        return IdleSpaces.values(space.name(), space.point(), space.squareMetres(), space.categories());
     }
 }

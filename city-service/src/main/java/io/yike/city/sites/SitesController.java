@@ -2,8 +2,8 @@ package io.yike.city.sites;
 
 import static io.yike.kit.wire.WireValues.constant;
 
-import io.yike.city.imports.ImportSettingsFactory;
-import io.yike.city.register.ImportSettings;
+import io.yike.city.imports.PlaceImports;
+import io.yike.city.register.IdleSpaces;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.rules.Rules.Category;
 import io.yike.city.sites.ImportSpaces.Imported;
@@ -14,7 +14,6 @@ import io.yike.city.sites.StudySites.StudyRequest;
 import io.yike.city.walking.CityMap.Pace;
 import io.yike.city.wire.Places;
 import io.yike.city.wire.Refusals;
-import io.yike.city.wire.Uploads;
 import io.yike.contracts.city.api.SitesApi;
 import io.yike.contracts.city.model.NewSpaceJson;
 import io.yike.contracts.city.model.SiteAimJson;
@@ -29,8 +28,12 @@ import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.tables.lists.EarlierImports;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListImports;
 import io.yike.tables.wire.TableReadings;
 import io.yike.travel.Coordinate;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
@@ -54,7 +57,8 @@ class SitesController implements SitesApi {
 
     private final Spaces spaces;
     private final ImportSpaces importSpaces;
-    private final ImportSettingsFactory settingsFactory;
+    private final PlaceImports placeImports;
+    private final ListImports lists;
     private final StudySites studySites;
     private final Rulebooks rulebooks;
     private final Idempotency idempotency;
@@ -66,7 +70,8 @@ class SitesController implements SitesApi {
     SitesController(
             Spaces spaces,
             ImportSpaces importSpaces,
-            ImportSettingsFactory settingsFactory,
+            PlaceImports placeImports,
+            ListImports lists,
             StudySites studySites,
             Rulebooks rulebooks,
             Idempotency idempotency,
@@ -76,7 +81,8 @@ class SitesController implements SitesApi {
             Clock clock) {
         this.spaces = spaces;
         this.importSpaces = importSpaces;
-        this.settingsFactory = settingsFactory;
+        this.placeImports = placeImports;
+        this.lists = lists;
         this.studySites = studySites;
         this.rulebooks = rulebooks;
         this.idempotency = idempotency;
@@ -122,32 +128,36 @@ class SitesController implements SitesApi {
             Boolean trial,
             @Nullable String columns,
             @Nullable String decimalMark,
-            @Nullable String encoding) {
-        currentCaller.get().require(Role.OPERATOR);
-        ImportSettings importSettings =
-                settingsFactory.create(datum, settingsFactory.options(columns, decimalMark, encoding));
-        String request = datum
-                + Uploads.hash(body)
-                + (trial ? " trial" : "")
-                + importSettings.options().choices();
-        return Uploads.IMPORTS.run(() ->
-                idempotency.once("importSpaces", idempotencyKey, request, SpaceImportJson.class, () -> {
-                    Imported imported = Uploads.read(body, file -> importSpaces.read(file, importSettings, trial));
-                    if (imported.added() + imported.known() == 0 && !trial) {
-                        throw Refusals.unprocessable("nothing_imported", "No line of the file was imported", "name");
-                    }
-                    return ResponseEntity.status(HttpStatus.CREATED)
-                            .body(new SpaceImportJson(
-                                            imported.added(),
-                                            imported.known(),
-                                            imported.file().unplaced().stream()
-                                                    .limit(MAX_LISTED_LINES)
-                                                    .toList())
-                                    .unknownCategories(imported.file().unknownKinds().stream()
-                                            .limit(MAX_LISTED_CATEGORIES)
-                                            .toList())
-                                    .reading(TableReadings.json(imported.file().reading())));
-                }));
+            @Nullable String encoding,
+            @Nullable String sheet,
+            @Nullable String rows,
+            @Nullable String coordinates,
+            @Nullable String partial,
+            @Nullable String existing) {
+        return placeImports.once(
+                "importSpaces",
+                idempotencyKey,
+                body,
+                SpaceImportJson.class,
+                upload -> lists.run(IdleSpaces.LAYOUT, "spaces", upload, this::save));
+    }
+
+    private ResponseEntity<SpaceImportJson> save(ListFile file, EarlierImports earlier) throws IOException {
+        IdleSpaces listed = IdleSpaces.read(file, placeImports.surroundings(), placeImports.kinds());
+        Imported imported = importSpaces.save(listed.spaces(), file, earlier);
+        return ResponseEntity.status(HttpStatus.CREATED)
+                .body(new SpaceImportJson(
+                                imported.added(),
+                                imported.known(),
+                                listed.unplaced().stream()
+                                        .limit(MAX_LISTED_LINES)
+                                        .toList())
+                        .changed(imported.changed())
+                        .unknownCategories(listed.unknownKinds().stream()
+                                .limit(MAX_LISTED_CATEGORIES)
+                                .toList())
+                        .reading(TableReadings.json(file.table().reading()))
+                        .questions(TableReadings.json(file.questions().list())));
     }
 
     @Override

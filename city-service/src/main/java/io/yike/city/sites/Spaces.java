@@ -80,12 +80,22 @@ public class Spaces {
                 > 0;
     }
 
-    void move(UUID spaceId, Coordinate point) {
-        jdbc.sql("UPDATE idle_space SET latitude = :latitude, longitude = :longitude WHERE space_id = :id")
-                .param("id", spaceId)
-                .param("latitude", point.latitude())
-                .param("longitude", point.longitude())
+    void save(Space space) {
+        jdbc.sql("""
+                        UPDATE idle_space SET latitude = ?, longitude = ?, square_metres = ?, categories = ?
+                        WHERE space_id = ?""")
+                .param(space.point().latitude())
+                .param(space.point().longitude())
+                .param(space.squareMetres())
+                .param(String.join(" ", space.categories()))
+                .param(space.id())
                 .update();
+    }
+
+    List<Space> listRemoved() {
+        return jdbc.sql(COLUMNS + "WHERE removed_at IS NOT NULL")
+                .query(Row.to(Spaces::space))
+                .list();
     }
 
     /// Returns all spaces, without a limit.

@@ -9,12 +9,10 @@ import io.yike.city.wire.Refusals;
 import io.yike.kit.id.Ids;
 import io.yike.kit.problem.ProblemException;
 import io.yike.memory.MemoryBudget;
-import io.yike.tables.ReadOptions;
-import io.yike.tables.places.Area;
-import io.yike.tables.places.DatumChoice;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.places.ListedPlaces.Surroundings;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.annotation.Transactional;
 
 /// Imports the population from a file with one line per cell or building. If only a community's total is known, it is
 /// distributed over the buildings by floor area, and the total stays exact.
@@ -82,21 +78,18 @@ class ImportPopulation {
     }
 
     /// The population that the file describes.
-    record Imported(Population.Census census, PopulationTable.Summary file) {}
-
-    /// Reads a file and replaces the population, unless no line has a place with people.
     ///
-    /// @param city null to accept any place
-    /// @param trial a dry run: only counts
-    /// @throws io.yike.tables.UnreadableTable if the file is not a table with the required columns
+    /// @param skipped the number of rows without a place or without people
+    record Imported(Population.Census census, int skipped) {}
+
+    /// Replaces the population, in the import's transaction.
+    ///
     /// @throws ProblemException if a number is implausibly large
-    @Transactional
-    public Imported read(Path file, DatumChoice datum, @Nullable Area city, ReadOptions options, boolean trial)
-            throws IOException {
+    Imported save(ListFile file, Surroundings city) throws IOException {
         Map<Cell, CellTotal> cells = new TreeMap<>();
         Map<String, Community> communities = new HashMap<>();
-        PopulationTable.Summary summary =
-                PopulationTable.read(file, datum, city, options, dwelling -> add(dwelling, cells, communities));
+        int skipped = PopulationTable.read(file, city, dwelling -> add(dwelling, cells, communities));
+        int places = Math.toIntExact(file.table().log().usedCount());
         communities.values().forEach(community -> {
             long[] people = PopulationSplit.spread(
                     community.people,
@@ -114,11 +107,11 @@ class ImportPopulation {
         }
         Instant now = clock.instant();
         List<PopulatedCell> homes = homes(cells);
-        if (!trial && summary.used() > 0) {
-            population.replace(ids.next(), homes, summary.used(), now);
+        if (!file.isDryRun()) {
+            population.replace(ids.next(), homes, places, now);
         }
         long people = homes.stream().mapToLong(PopulatedCell::people).sum();
-        return new Imported(new Population.Census(people, summary.used(), now), summary);
+        return new Imported(new Population.Census(people, places, now), skipped);
     }
 
     private static void add(Dwelling dwelling, Map<Cell, CellTotal> cells, Map<String, Community> communities) {

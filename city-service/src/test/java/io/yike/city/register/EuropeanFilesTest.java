@@ -10,12 +10,10 @@ import io.yike.city.rules.Rules;
 import io.yike.facts.CityFacts;
 import io.yike.kit.time.WeeklyHours;
 import io.yike.osm.ExtractWriter;
-import io.yike.tables.ReadOptions;
+import io.yike.tables.TableReading;
 import io.yike.tables.TableReading.SkippedRow;
 import io.yike.tables.places.Area;
-import io.yike.tables.places.DatumChoice;
 import io.yike.travel.Coordinate;
-import io.yike.travel.Datum;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -39,8 +37,7 @@ class EuropeanFilesTest {
             .readValue(Objects.requireNonNull(Rules.class.getResourceAsStream("/rulebook.json")), Rules.class)
             .aliasesByCategory());
     private static final Area PORTO = new Area(41.1, -8.7, 41.2, -8.5);
-    private static final ImportSettings SETTINGS =
-            new ImportSettings(DatumChoice.assumed(Datum.WGS84), PORTO, KINDS, ReadOptions.in("PT"), "PT");
+    private static final TestCity CITY = new TestCity(null, PORTO, KINDS, "PT");
     private static final Coordinate CENTRE = new Coordinate(41.151, -8.611);
 
     @TempDir
@@ -48,13 +45,13 @@ class EuropeanFilesTest {
 
     @Test
     void readsAPortugueseRegister() throws IOException {
-        Register register = Register.read(file("""
+        Register register = CITY.register(file("""
                 Designação;Categoria;Morada;Latitude;Longitude;Área (m²);NIF
                 Farmácia São João;Farmácia;Rua Um 1;41,151;-8,611;1.200,5;1
                 Talho do Zé;;Rua Dois 2;41,151;8,611 O;18,5;2
                 #N/D;Padaria;Rua Três 3;41,151;-8,611;;3
                 Total;;;;;1.219;
-                """), SETTINGS);
+                """));
 
         assertThat(register.lines().subList(0, 2))
                 .extracting(Line::entry)
@@ -63,19 +60,17 @@ class EuropeanFilesTest {
                         tuple("Farmácia São João", "pharmacy", CENTRE, 1_201),
                         tuple("Talho do Zé", "fresh_food", CENTRE, 19));
         assertThat(register.ignored()).containsExactly("NIF");
-        assertThat(register.reading().skippedRows())
-                .extracting(SkippedRow::line, SkippedRow::reason)
-                .containsExactly(tuple(4L, "name_missing"), tuple(5L, "note"));
+        assertThat(register.lines()).extracting(Line::number).endsWith(4L);
     }
 
     @Test
     void readsAnOpenStreetMapExport() throws IOException {
-        Register register = Register.read(file("""
+        Register register = CITY.register(file("""
                 name,shop,amenity,addr:street,addr:housenumber,opening_hours,@lat,@lon
                 A,butcher,,Rua Um,7,24/7,41.151,-8.611
                 B,,cafe,,,Mo-Fr 08:00-20:00,41.151,-8.611
                 Café Moda,clothes,,,,,41.151,-8.611
-                """), SETTINGS);
+                """));
 
         assertThat(register.lines())
                 .extracting(line -> line.entry().kind(), line -> line.entry().address(), Line::flaws)
@@ -145,13 +140,12 @@ class EuropeanFilesTest {
                 38.7;-9.1;5
                 """);
 
-        PopulationTable.Summary summary =
-                PopulationTable.read(file, DatumChoice.assumed(Datum.WGS84), PORTO, SETTINGS.options(), dwellings::add);
+        TableReading reading = CITY.population(file, dwellings::add);
 
         assertThat(dwellings)
                 .extracting(Dwelling::place, Dwelling::people)
                 .containsExactly(tuple(CENTRE, 1_250.0), tuple(CENTRE, 840.0));
-        assertThat(summary.reading().skippedRows())
+        assertThat(reading.skippedRows())
                 .extracting(SkippedRow::reason)
                 .containsExactly("people_invalid", "people_missing", "place_missing", "place_outside_city");
     }
@@ -166,28 +160,29 @@ class EuropeanFilesTest {
                 Total;82,302;-17,222;30
                 """);
 
-        PopulationTable.read(file, DatumChoice.assumed(Datum.WGS84), null, SETTINGS.options(), dwellings::add);
+        new TestCity(null, null, KINDS, "PT").population(file, dwellings::add);
 
         assertThat(dwellings).extracting(Dwelling::place).containsExactly(CENTRE, CENTRE);
     }
 
     @Test
     void readsTheCategoriesOfSpacesAndNamesUnknownOnes() throws IOException {
-        IdleSpaces read = IdleSpaces.read(file("""
+        IdleSpaces read = CITY.spaces(file("""
                 nome;coordenadas;área;category
                 Quiosque;41,151 -8,611;18,5;pharmacy, car wash, banco
-                """), SETTINGS);
+                """));
 
         assertThat(read.spaces())
-                .containsExactly(new IdleSpace("Quiosque", CENTRE, 19, List.of("pharmacy", "car_wash")));
+                .extracting(IdleSpace::name, IdleSpace::place, IdleSpace::squareMetres, IdleSpace::kinds)
+                .containsExactly(tuple("Quiosque", CENTRE, 19, List.of("pharmacy", "car_wash")));
         assertThat(read.unknownKinds()).containsExactly("banco");
     }
 
     @Test
     void putsTheHouseNumberFirstWhereTheCountryDoes() throws IOException {
-        Register register = Register.read(
-                file("name,shop,addr:street,addr:housenumber,@lat,@lon\nA,butcher,High Street,685,41.151,-8.611\n"),
-                new ImportSettings(SETTINGS.datum(), PORTO, KINDS, ReadOptions.in("GB"), "GB"));
+        Register register = new TestCity(null, PORTO, KINDS, "GB")
+                .register(file(
+                        "name,shop,addr:street,addr:housenumber,@lat,@lon\nA,butcher,High Street,685,41.151,-8.611\n"));
 
         assertThat(register.lines().getFirst().entry().address()).isEqualTo("685 High Street");
     }
@@ -197,7 +192,7 @@ class EuropeanFilesTest {
         List<Dwelling> dwellings = new ArrayList<>();
         Path file = file("GEOID20,INTPTLAT20,INTPTLON20,POP20,HOUSING20\n1,+39.2825000,-076.6040000,54,82\n");
 
-        PopulationTable.read(file, DatumChoice.assumed(Datum.WGS84), null, ReadOptions.in("US"), dwellings::add);
+        new TestCity(null, null, KINDS, "US").population(file, dwellings::add);
 
         assertThat(dwellings)
                 .extracting(Dwelling::place, Dwelling::people)
@@ -228,10 +223,9 @@ class EuropeanFilesTest {
         // The park lies just outside these bounds, and one stop 6 km.
         var bounds = new CityFacts.Bounds(41.14, -8.62, 41.158, -8.6);
 
-        Register register = Register.read(
-                Files.writeString(
-                        folder.resolve("map.csv"), MapRegister.write(extract, kinds, code -> "A " + code, bounds)),
-                new ImportSettings(DatumChoice.assumed(Datum.GCJ02), PORTO, kinds, SETTINGS.options(), "PT"));
+        Register register = new TestCity(null, PORTO, kinds, "PT")
+                .register(Files.writeString(
+                        folder.resolve("map.csv"), MapRegister.write(extract, kinds, code -> "A " + code, bounds)));
 
         assertThat(register.lines())
                 .allMatch(line -> line.flaws().isEmpty())

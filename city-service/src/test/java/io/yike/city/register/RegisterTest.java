@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.yike.kit.time.DailyHours;
-import io.yike.tables.ReadOptions;
 import io.yike.tables.places.Area;
-import io.yike.tables.places.DatumChoice;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.io.IOException;
@@ -31,9 +29,8 @@ class RegisterTest {
             "hairdresser", List.of("理发"),
             "fresh_food", List.of("果蔬"),
             "convenience_store", List.of("便利店", "小超市")));
-    private static final ReadOptions CHINA = ReadOptions.in("CN");
-    private static final ImportSettings SETTINGS = new ImportSettings(
-            DatumChoice.assumed(Datum.GCJ02), new Area(31.0, 121.2, 31.2, 121.5), KINDS, CHINA, "CN");
+
+    private static final TestCity CITY = new TestCity("gcj02", new Area(31.0, 121.2, 31.2, 121.5), KINDS, "CN");
     private static final List<List<String>> ROWS = List.of(
             List.of("西城区网点台账（2026年）", "", "", "", "", "", "", ""),
             List.of("序号", "网点名称", "业态", "详细地址", "经度", "纬度", "统一社会信用代码", "营业时间"),
@@ -51,7 +48,7 @@ class RegisterTest {
 
     @Test
     void givesEachLineAVerdictAndItsFlaws() throws IOException {
-        Register register = Register.read(csv(), SETTINGS);
+        Register register = CITY.register(csv());
 
         assertThat(register.lines())
                 .extracting(Line::number, Line::verdict, Line::flaws)
@@ -67,9 +64,8 @@ class RegisterTest {
     /// Without a bounding box for the city, the importer estimates it from the outlets.
     @Test
     void detectsOutlyingCoordinatesWithoutCityBounds() throws IOException {
-        List<Line> lines = Register.read(
-                        csv(), new ImportSettings(DatumChoice.assumed(Datum.GCJ02), null, KINDS, CHINA, "CN"))
-                .lines();
+        List<Line> lines =
+                new TestCity("gcj02", null, KINDS, "CN").register(csv()).lines();
 
         assertThat(lines)
                 .extracting(Line::flaws)
@@ -92,8 +88,7 @@ class RegisterTest {
                 "商户招牌名称,门牌地址（详细）,GPS经度坐标,GPS纬度坐标\n" + others
                         + "店,一街5号,\"%s\",%s\n".formatted(east.replace("\"", "\"\""), north));
 
-        Register register =
-                Register.read(file, new ImportSettings(DatumChoice.assumed(Datum.WGS84), null, KINDS, CHINA, "CN"));
+        Register register = new TestCity("wgs84", null, KINDS, "CN").register(file);
 
         Coordinate place =
                 Objects.requireNonNull(register.lines().getLast().entry().place());
@@ -106,14 +101,14 @@ class RegisterTest {
         Path file =
                 Files.writeString(folder.resolve("trades.csv"), "店名,行业类别,地址\n李记药店,零售业,一街1号\n月光,服装店,一街2号\n月光,其他,一街3号\n");
 
-        assertThat(Register.read(file, SETTINGS).lines())
+        assertThat(CITY.register(file).lines())
                 .extracting(line -> line.entry().kind(), line -> line.entry().trade())
                 .containsExactly(tuple("pharmacy", null), tuple(null, "服装店"), tuple(null, "其他"));
     }
 
     @Test
     void convertsCoordinatesToWgs84() throws IOException {
-        List<Line> lines = Register.read(csv(), SETTINGS).lines();
+        List<Line> lines = CITY.register(csv()).lines();
 
         Coordinate expected = Datum.GCJ02.toWgs84(31.07, 121.33);
         assertThat(lines.get(0).entry())
@@ -126,14 +121,7 @@ class RegisterTest {
 
     @Test
     void readsTheWorkbookLikeTheText() throws IOException {
-        ImportSettings allSheets =
-                new ImportSettings(SETTINGS.datum(), SETTINGS.city(), KINDS, CHINA.withAllSheets(true), "CN");
-
-        assertThat(Register.read(workbook(), SETTINGS))
-                .isEqualTo(Register.read(workbook(), allSheets))
-                .usingRecursiveComparison()
-                .ignoringFields("reading.encoding", "reading.encodings")
-                .isEqualTo(Register.read(csv(), SETTINGS));
+        assertThat(CITY.register(workbook())).isEqualTo(CITY.register(csv()));
     }
 
     @ParameterizedTest

@@ -14,7 +14,6 @@ import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.PersonCells;
 import io.yike.tables.lists.TotalRows;
-import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.lists.WordFile;
 import io.yike.tables.lists.YesOrNo;
@@ -112,7 +111,7 @@ public final class CourierList implements ListLayout {
     }
 
     /// Returns the usable rows in their order, and skips the others.
-    Map<TableRow, ListedCourier> read(ListFile file) throws UnclearList {
+    Map<TableRow, ListedCourier> read(ListFile file) {
         file.require("No column has the couriers' names", "name", "lastName");
         VehicleKind otherVehicle = askAboutOtherVehicles(file);
         Map<TableRow, ListedCourier> listed = new LinkedHashMap<>();
@@ -127,7 +126,7 @@ public final class CourierList implements ListLayout {
     }
 
     /// Asks the question `otherVehicle` if the file has words such as "motorcycle", which are none of Yike's kinds.
-    private static @Nullable VehicleKind askAboutOtherVehicles(ListFile file) throws UnclearList {
+    private static @Nullable VehicleKind askAboutOtherVehicles(ListFile file) {
         List<Example> words = file.rows().stream()
                 .flatMap(row -> Stream.ofNullable(PersonCells.value(row, "vehicle")))
                 .distinct()

@@ -9,7 +9,6 @@ import io.yike.tables.lists.Hint;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -60,8 +59,7 @@ public class ImportCouriers {
     /// Imports the rows in the caller's transaction.
     ///
     /// @param fleetId null for independent couriers
-    public List<Imported> run(@Nullable UUID fleetId, CourierList reader, ListFile file, EarlierImports earlier)
-            throws UnclearList {
+    public List<Imported> run(@Nullable UUID fleetId, CourierList reader, ListFile file, EarlierImports earlier) {
         return new Run(fleetId, file, earlier, reader.read(file)).importAll();
     }
 
@@ -98,7 +96,7 @@ public class ImportCouriers {
                                     .add(courier)));
         }
 
-        private List<Imported> importAll() throws UnclearList {
+        private List<Imported> importAll() {
             List<Imported> imported = new ArrayList<>();
             for (Map.Entry<TableRow, ListedCourier> row : rows.entrySet()) {
                 ListedCourier listed = row.getValue();
@@ -121,7 +119,7 @@ public class ImportCouriers {
             return imported;
         }
 
-        private @Nullable Courier find(ListedCourier listed) throws UnclearList {
+        private @Nullable Courier find(ListedCourier listed) {
             Optional<Courier> same = earlier.find(key(listed))
                     .flatMap(id -> known(id).stream().findFirst())
                     .filter(courier -> !courier.retired());
@@ -165,7 +163,7 @@ public class ImportCouriers {
         }
 
         /// A namesake whose number the file lacks may be the same person, or another.
-        private @Nullable Courier findWithFormerPhone(ListedCourier listed) throws UnclearList {
+        private @Nullable Courier findWithFormerPhone(ListedCourier listed) {
             List<Courier> namesakes = known(comparable(listed.name())).stream()
                     .filter(courier -> !courier.retired() && !listedPhones.contains(courier.phone()))
                     .toList();
@@ -199,7 +197,7 @@ public class ImportCouriers {
             return new Imported(line, listed, RowEffect.ADDED, id);
         }
 
-        private Imported update(long line, ListedCourier listed, Courier before) throws UnclearList {
+        private Imported update(long line, ListedCourier listed, Courier before) {
             Set<String> changes = earlier.changes(
                     before.id(),
                     listed.name(),

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -160,7 +162,20 @@ public final class Columns {
 
     /// Assigns a header's cells by their names. Of equally good ones, the first is read.
     public Heading read(List<String> headings) {
-        return Heading.read(headings, this).heading();
+        List<String> texts = headings.stream().map(Cells::clean).toList();
+        Map<String, Integer> places = new HashMap<>();
+        bestPlaces(texts).forEach((field, best) -> places.put(field, best.getFirst()));
+        return new Heading(texts, Map.copyOf(places));
+    }
+
+    /// Returns a heading that names a field as well as an earlier one does. Matches by keyword do not count.
+    public Optional<String> findRepeated(List<String> headings) {
+        return bestPlaces(headings).values().stream()
+                .filter(best -> best.size() > 1)
+                .map(best -> headings.get(best.getLast()))
+                .filter(heading -> !Objects.requireNonNull(find(heading, dialectOf(headings)))
+                        .isGuess())
+                .findFirst();
     }
 
     /// Returns, for each known column, the positions of all headings that name it best.
@@ -168,7 +183,7 @@ public final class Columns {
         Dialect dialect = dialectOf(headings);
         Map<Match, List<Integer>> byMatch = new HashMap<>();
         for (int i = 0; i < headings.size(); i++) {
-            Match match = find(headings.get(i), dialect);
+            Match match = headings.get(i).isEmpty() ? null : find(headings.get(i), dialect);
             if (match != null) {
                 byMatch.computeIfAbsent(match, _ -> new ArrayList<>()).add(i);
             }
@@ -180,7 +195,7 @@ public final class Columns {
         return best;
     }
 
-    @Nullable Dialect dialectOf(List<String> headings) {
+    private @Nullable Dialect dialectOf(List<String> headings) {
         List<String> names = dialects.isEmpty() ? List.of() : folded(headings);
         return dialects.stream().filter(each -> each.isAmong(names)).findFirst().orElse(null);
     }
@@ -201,7 +216,7 @@ public final class Columns {
         return !keywordRules.isEmpty();
     }
 
-    @Nullable Match find(String heading, @Nullable Dialect dialect) {
+    private @Nullable Match find(String heading, @Nullable Dialect dialect) {
         Match ofDialect = dialect == null ? null : dialect.find(heading);
         if (ofDialect != null) {
             return ofDialect;

@@ -1,6 +1,5 @@
 package io.yike.tables;
 
-import io.yike.tables.Columns.Match;
 import io.yike.tables.UnreadableTable.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,40 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// A table's header row.
 ///
 /// @param texts the header cells
 /// @param places the zero-based position of each known column
 public record Heading(List<String> texts, Map<String, Integer> places) {
-
-    /// The result of parsing a line as a header row.
-    ///
-    /// @param duplicateHeading the heading of a known column that occurs twice, or null
-    record Reading(Heading heading, @Nullable String duplicateHeading) {}
-
-    static Reading read(List<String> cells, Columns columns) {
-        List<String> texts = cells.stream().map(Cells::clean).toList();
-        Map<String, Integer> places = new HashMap<>();
-        Map<String, Integer> ranks = new HashMap<>();
-        String duplicateHeading = null;
-        Columns.Dialect dialect = columns.dialectOf(texts);
-        for (int i = 0; i < texts.size(); i++) {
-            Match match = texts.get(i).isEmpty() ? null : columns.find(texts.get(i), dialect);
-            if (match == null) {
-                continue;
-            }
-            Integer rank = ranks.get(match.column());
-            if (rank == null || match.rank() < rank) {
-                places.put(match.column(), i);
-                ranks.put(match.column(), match.rank());
-            } else if (match.rank() == rank && !match.isGuess()) {
-                duplicateHeading = texts.get(i);
-            }
-        }
-        return new Reading(new Heading(texts, Map.copyOf(places)), duplicateHeading);
-    }
 
     /// Returns a copy with the user's column assignments, which override the headings.
     public Heading assigning(List<String> assigned, Columns columns) throws UnreadableTable {

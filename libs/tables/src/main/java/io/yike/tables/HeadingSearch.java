@@ -19,9 +19,8 @@ final class HeadingSearch {
 
     /// A candidate header row.
     /// @param line the row's line number, or 0 if the table has no header
-    /// @param duplicateHeading the heading of a known column that occurs twice, or null
     /// @param score the candidate's rating; the highest wins
-    record Found(Heading heading, long line, @Nullable String duplicateHeading, int score) {
+    record Found(Heading heading, long line, int score) {
 
         boolean isBetterThan(@Nullable Found other) {
             return other == null || score > other.score;
@@ -40,12 +39,12 @@ final class HeadingSearch {
     }
 
     /// The line that names the most known columns.
-    @Nullable Found byNames() {
+    private @Nullable Found byNames() {
         Found best = null;
         for (Line line : lines) {
-            Heading.Reading reading = Heading.read(line.cells(), columns);
-            int knownColumnCount = reading.heading().places().size();
-            Found found = new Found(reading.heading(), line.number(), reading.duplicateHeading(), knownColumnCount);
+            Heading heading = columns.read(line.cells());
+            int knownColumnCount = heading.places().size();
+            Found found = new Found(heading, line.number(), knownColumnCount);
             if (knownColumnCount > 0 && found.isBetterThan(best)) {
                 best = found;
             }
@@ -53,41 +52,9 @@ final class HeadingSearch {
         return best;
     }
 
-    /// Finds the header row when the user assigns the columns: the first line that is about as wide as the table.
-    /// If that line looks like data, the table has no header.
-    @Nullable Found byShape() {
-        long widest =
-                lines.stream().mapToLong(HeadingSearch::filledCellCount).max().orElse(0);
-        Line first = lines.stream()
-                .filter(line -> filledCellCount(line) >= 2 && filledCellCount(line) * 2 > widest)
-                .findFirst()
-                .orElse(null);
-        if (first == null) {
-            return null;
-        }
-        int sameWidthCount = (int) lines.stream()
-                .filter(line -> line.cells().size() == first.cells().size())
-                .count();
-        long numbers = first.cells().stream()
-                .filter(cell ->
-                        Figure.read(Cells.clean(cell), DecimalMark.POINT).isPresent())
-                .count();
-        Heading heading = Heading.read(first.cells(), columns).heading();
-        // One number does not make the row data, because a header may name a column by a year, as in a
-        // population table.
-        boolean isData = numbers > 1 || (numbers == 1 && heading.places().isEmpty() && filledCellCount(first) <= 2);
-        if (isData) {
-            int width =
-                    lines.stream().mapToInt(line -> line.cells().size()).max().orElse(0);
-            return new Found(
-                    Heading.read(Collections.nCopies(width, ""), columns).heading(), 0, null, sameWidthCount);
-        }
-        return new Found(heading, first.number(), null, sameWidthCount);
-    }
-
     /// Finds the header of a table whose rows have numbers, whatever its language: the line with several known names,
     /// or else the fullest line without a number, unless an equally full one precedes it.
-    @Nullable Found byNamesOrContent() {
+    @Nullable Found find() {
         Found named = byNames();
         Line fullest = lines.stream()
                 .filter(line -> line.flaw() == null && !hasNumber(line))
@@ -106,7 +73,7 @@ final class HeadingSearch {
                                 .noneMatch(line -> line.number() == named.line()
                                         && line.number() > fullest.number()
                                         && hasNumber(line)))) {
-            return new Found(named.heading(), named.line(), null, FIRST_LINES + named.score());
+            return new Found(named.heading(), named.line(), FIRST_LINES + named.score());
         }
         int width = fullest == null
                 ? lines.stream().mapToInt(line -> line.cells().size()).max().orElse(0)
@@ -117,7 +84,6 @@ final class HeadingSearch {
         return new Found(
                 columns.read(fullest == null ? Collections.nCopies(width, "") : fullest.cells()),
                 fullest == null ? 0 : fullest.number(),
-                null,
                 (int) lines.stream()
                         .filter(line -> line.cells().size() * 2 > width)
                         .count());

@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
 /// @param decimalMark chosen by the user; null to detect it
 /// @param columns chosen by the user, by position: a field, [#IGNORE] or [#AUTO]. Unless the list is empty, a file
 ///     is read whatever its headings are
-/// @param allSheets whether to read every matching sheet of a workbook instead of refusing the file
 public record ReadOptions(
         Conventions conventions,
         @Nullable Charset declared,
         @Nullable String encoding,
         @Nullable DecimalMark decimalMark,
-        List<String> columns,
-        boolean allSheets) {
+        List<String> columns) {
 
     static final String AUTO = "auto";
     static final String IGNORE = "ignore";
@@ -31,7 +29,7 @@ public record ReadOptions(
     /// Creates options with no user choices, so that the encoding, decimal mark and columns are detected.
     /// @param country the ISO 3166-1 alpha-2 code of the country whose conventions apply
     public static ReadOptions in(String country) {
-        return new ReadOptions(Conventions.of(country), null, null, null, List.of(), false);
+        return new ReadOptions(Conventions.of(country), null, null, null, List.of());
     }
 
     /// Returns a copy with the user's choices from an import request. An absent parameter is null.
@@ -43,32 +41,27 @@ public record ReadOptions(
                 declared,
                 charset,
                 mark == null ? null : DecimalMark.valueOf(mark.toUpperCase(Locale.ROOT)),
-                assigned == null ? List.of() : List.of(assigned.split(",", -1)),
-                allSheets);
+                assigned == null ? List.of() : List.of(assigned.split(",", -1)));
     }
 
     public ReadOptions declaring(@Nullable Charset charset) {
-        return new ReadOptions(conventions, charset, encoding, decimalMark, columns, allSheets);
-    }
-
-    public ReadOptions withAllSheets(boolean all) {
-        return new ReadOptions(conventions, declared, encoding, decimalMark, columns, all);
+        return new ReadOptions(conventions, charset, encoding, decimalMark, columns);
     }
 
     public ReadOptions withColumns(List<String> assigned) {
-        return new ReadOptions(conventions, declared, encoding, decimalMark, assigned, allSheets);
+        return new ReadOptions(conventions, declared, encoding, decimalMark, assigned);
     }
 
-    ReadOptions withoutColumns() {
-        return withColumns(List.of());
+    /// Returns the decimal mark to assume until the file's numbers show one.
+    public DecimalMark likelyMark() {
+        return decimalMark == null ? conventions.decimalMark() : decimalMark;
     }
 
     public boolean assignsColumns() {
         return !columns.isEmpty();
     }
 
-    /// The user's choices, for the fingerprint of an idempotent request. Empty without any, so that the keys of
-    /// earlier releases still match.
+    /// The user's choices, for the fingerprint of an idempotent request. Empty without any.
     public String choices() {
         return encoding == null && decimalMark == null && columns.isEmpty()
                 ? ""

@@ -23,6 +23,7 @@ public final class RowLog {
     private final NavigableMap<Long, SkippedRow> skipped = new TreeMap<>();
     private final Map<String, Long> countByReason = new HashMap<>();
     private int nonAscii;
+    private long usedCount;
 
     RowLog() {}
 
@@ -31,6 +32,7 @@ public final class RowLog {
     ///
     /// @param values by field; called only if the row becomes a sample
     public void used(TableRow row, Supplier<Map<String, String>> values) {
+        usedCount++;
         boolean isRevealing = nonAscii < NON_ASCII_SAMPLES && !isAscii(row);
         if (isRevealing || samples.size() < FIRST_SAMPLES) {
             nonAscii += isRevealing ? 1 : 0;
@@ -67,6 +69,10 @@ public final class RowLog {
 
     static String shortened(String text) {
         return Cells.cut(text, LONGEST_TEXT);
+    }
+
+    public long usedCount() {
+        return usedCount;
     }
 
     List<SampleRow> sampleRows() {

@@ -1,6 +1,5 @@
 package io.yike.tables;
 
-import io.yike.tables.HeadingSearch.Found;
 import io.yike.tables.Records.Line;
 import io.yike.tables.TableReading.Column;
 import io.yike.tables.TableSource.Format;
@@ -9,29 +8,23 @@ import io.yike.tables.UnreadableTable.Kind;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads an uploaded table row by row: delimited text with any encoding and separator, or a workbook. The header is the
-/// line, among the first ones, with the most known columns. Rows above it, repeated headers and blank rows are skipped;
-/// [#reading] lists all but the blank ones.
-///
-/// ```java
-/// try (Table table = Table.open(file, columns, ReadOptions.in("PT"))) {
-///     for (TableRow row = table.next(); row != null; row = table.next()) { … }
-/// }
-/// ```
+/// Reads sheets of a [TableFile] row by row. Rows above the header, repeated headers and blank rows are skipped;
+/// [#reading] lists all but the blank ones. Line numbers continue across sheets.
 public final class Table implements Closeable {
 
     /// The decimal mark and the examples come from this many rows.
@@ -39,13 +32,20 @@ public final class Table implements Closeable {
 
     private static final int MAX_COLUMNS_SHOWN = 256;
 
+    /// A sheet, or a whole text file.
+    ///
+    /// @param titles the texts of the rows above the header
+    public record Sheet(String name, Heading heading, List<String> titles) {}
+
+    private final NavigableMap<Long, Sheet> sheetsByFirstLine = new TreeMap<>();
     private final TableSource source;
     private final Columns columns;
     private final ReadOptions options;
     private final RowLog log = new RowLog();
-    private final Set<String> ignored = new LinkedHashSet<>();
+
     private final Map<Integer, String> examples = new HashMap<>();
     private final Heading firstHeading;
+    private final long headingLine;
     private final DecimalMark decimalMark;
 
     /// The sheets after the current one.
@@ -59,36 +59,25 @@ public final class Table implements Closeable {
 
     private long lastRowNumber;
 
-    Table(TableSource source, Columns columns, ReadOptions options) throws IOException {
+    Table(TableSource source, List<Part> sheets, Columns columns, ReadOptions options) throws IOException {
         this.source = source;
         this.columns = columns;
         this.options = options;
-        this.parts = new ArrayDeque<>(source.parts());
+        this.parts = new ArrayDeque<>(sheets);
         for (Part part : parts) {
             requireCalculated(part);
         }
         Part first = parts.remove();
-        this.heading = heading(first.found());
+        this.heading = first.found().heading();
         this.firstHeading = heading;
+        this.headingLine = first.found().line();
         this.decimalMark = survey(first);
         this.records = begin(first);
     }
 
-    /// Opens the file and positions it after the header. Line numbers continue across sheets.
-    ///
-    /// @throws UnreadableTable if the file is not a table with any of the columns
-    public static Table open(Path path, Columns columns, ReadOptions options) throws IOException {
-        TableSource source = TableSource.open(path, columns, options, false);
-        try {
-            return new Table(source, columns, options);
-        } catch (IOException | RuntimeException failure) {
-            source.close();
-            throw failure;
-        }
-    }
-
+    /// Returns the header of the first sheet.
     public Heading heading() {
-        return heading;
+        return firstHeading;
     }
 
     /// Whether the file is an `.xlsx` or `.xls` workbook, and no text with such a name.
@@ -101,9 +90,9 @@ public final class Table implements Closeable {
         return decimalMark;
     }
 
-    /// The number of the last line that has been read, which may be a blank one.
-    public long lastLine() {
-        return rowsOfEarlierSheets + lastRowNumber;
+    /// Returns the sheet of a row that has been read.
+    public Sheet sheetOf(TableRow row) {
+        return Objects.requireNonNull(sheetsByFirstLine.floorEntry(row.line())).getValue();
     }
 
     /// Where the import records the rows that it uses or skips.
@@ -113,7 +102,10 @@ public final class Table implements Closeable {
 
     /// The headings of ignored columns, of all sheets so far.
     public List<String> ignored() {
-        return List.copyOf(ignored);
+        return sheetsByFirstLine.values().stream()
+                .flatMap(sheet -> sheet.heading().ignored().stream())
+                .distinct()
+                .toList();
     }
 
     /// How the file has been read so far. The columns are those of the first sheet.
@@ -135,7 +127,7 @@ public final class Table implements Closeable {
                 encoding == null ? null : encoding.name(),
                 encoding == null ? List.of() : TextFile.choices(encoding),
                 decimalMark.wireValue(),
-                source.parts().getFirst().found().line(),
+                headingLine,
                 columns.fields(),
                 shown,
                 log.sampleRows(),
@@ -150,29 +142,15 @@ public final class Table implements Closeable {
             Part part = parts.remove();
             records.close();
             rowsOfEarlierSheets += lastRowNumber;
-            heading = heading(part.found());
+            heading = part.found().heading();
             records = begin(part);
             row = nextOfPart();
         }
         return row;
     }
 
-    private Heading heading(Found found) throws UnreadableTable {
-        String duplicateHeading = found.duplicateHeading();
-        if (duplicateHeading != null && !options.assignsColumns()) {
-            throw new UnreadableTable(Kind.COLUMN_TWICE, duplicateHeading);
-        }
-        Heading assigned = found.heading().assigning(options.columns(), columns);
-        ignored.addAll(assigned.ignored());
-        return assigned;
-    }
-
     private void requireCalculated(Part part) throws UnreadableTable {
-        for (int place : part.found()
-                .heading()
-                .assigning(options.columns(), columns)
-                .places()
-                .values()) {
+        for (int place : part.found().heading().places().values()) {
             long line = part.uncalculatedLines().getOrDefault(place, 0L);
             if (line > part.found().line()) {
                 throw UnreadableTable.atLine(Kind.UNCALCULATED_FORMULA, line);
@@ -182,10 +160,15 @@ public final class Table implements Closeable {
 
     private Records begin(Part part) throws IOException {
         lastRowNumber = part.found().line();
-        return openAfterHeading(part, log);
+        List<String> titles = new ArrayList<>();
+        sheetsByFirstLine.put(rowsOfEarlierSheets + 1, new Sheet(part.name(), heading, titles));
+        return openAfterHeading(part, (line, cells) -> {
+            titles.add(String.join(" ", cells));
+            log.skipped(rowsOfEarlierSheets + line, cells, "above_heading");
+        });
     }
 
-    private Records openAfterHeading(Part part, RowLog skipped) throws IOException {
+    private Records openAfterHeading(Part part, BiConsumer<Long, List<String>> titles) throws IOException {
         Records opened = part.rows().open(_ -> columns.isForm());
         try {
             long headingLine = part.found().line();
@@ -193,7 +176,7 @@ public final class Table implements Closeable {
             for (; line != null && line.number() < headingLine; line = opened.next()) {
                 List<String> cells = cleaned(line);
                 if (!isBlank(line, cells)) {
-                    skipped.skipped(rowsOfEarlierSheets + line.number(), cells, "above_heading");
+                    titles.accept(line.number(), cells);
                 }
             }
             Set<Integer> numbers = heading.places().entrySet().stream()
@@ -211,7 +194,7 @@ public final class Table implements Closeable {
     /// Collects an example of each column, and returns the decimal mark.
     private DecimalMark survey(Part part) throws IOException {
         DecimalMark.Census census = new DecimalMark.Census();
-        try (Records rows = openAfterHeading(part, new RowLog())) {
+        try (Records rows = openAfterHeading(part, (_, _) -> {})) {
             Line line = rows.next();
             for (int count = 0; line != null && count < SURVEYED_ROWS; count++, line = rows.next()) {
                 List<String> cells = cleaned(line);
@@ -290,8 +273,6 @@ public final class Table implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (source) {
-            records.close();
-        }
+        records.close();
     }
 }

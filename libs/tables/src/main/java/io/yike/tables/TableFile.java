@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -33,14 +34,18 @@ public final class TableFile implements Closeable {
     private TableFile(TableSource source, Columns columns, ReadOptions options) {
         this.source = source;
         this.columns = columns;
-        this.options = options.withoutColumns();
+        this.options = options;
     }
 
     /// Opens the file.
     ///
     /// @throws UnreadableTable if it has no table
     public static TableFile open(Path path, Columns columns, ReadOptions options) throws IOException {
-        return new TableFile(TableSource.open(path, columns, options, true), columns, options);
+        return new TableFile(TableSource.open(path, columns, options), columns, options);
+    }
+
+    public ReadOptions options() {
+        return options;
     }
 
     /// Returns a sample of each sheet that has a table; at least one.
@@ -87,35 +92,34 @@ public final class TableFile implements Closeable {
         return samples;
     }
 
-    /// Reads sheets from their first row. Closing the table leaves this file open.
-    ///
-    /// @param places the position of each field's column
-    public Table read(List<Integer> sheets, Map<String, Integer> places) throws IOException {
-        return readWithMergedCells(sheets, places, _ -> false);
+    /// Returns a sheet's header with these fields, and then the columns that the user has assigned.
+    public Heading assign(TableSample sheet, Map<String, Integer> places) throws UnreadableTable {
+        return new Heading(sheet.headings(), places).assigning(options.columns(), columns);
     }
 
-    /// Like [#read], but a cell that is merged over several rows applies to each, unless it is a count.
+    /// Reads sheets from their first row. Closing the table leaves this file open.
     ///
-    /// @param fillsMerged whether this holds for a field
-    public Table readWithMergedCells(List<Integer> sheets, Map<String, Integer> places, Predicate<String> fillsMerged)
+    /// @param placesBySheet the position of each field's column, for the number of each sheet to read
+    /// @param fillsMerged whether a field's cell that spans several rows applies to each. Counts never do
+    public Table read(Map<Integer, Map<String, Integer>> placesBySheet, Predicate<String> fillsMerged)
             throws IOException {
-        Set<Integer> filled = places.entrySet().stream()
-                .filter(place -> fillsMerged.test(place.getKey()) && !columns.holdsCounts(place.getKey()))
-                .map(Map.Entry::getValue)
-                .collect(Collectors.toSet());
         List<Part> parts = new ArrayList<>();
-        for (int sheet : sheets) {
+        new TreeMap<>(placesBySheet).forEach((sheet, places) -> {
+            Set<Integer> filled = places.entrySet().stream()
+                    .filter(place -> fillsMerged.test(place.getKey()) && !columns.holdsCounts(place.getKey()))
+                    .map(Map.Entry::getValue)
+                    .collect(Collectors.toSet());
             Part part = source.parts().get(sheet);
             Heading heading = new Heading(part.found().heading().texts(), places);
             parts.add(new Part(
                     part.name(),
-                    new Found(heading, part.found().line(), null, 0),
+                    new Found(heading, part.found().line(), 0),
                     isFilled -> part.rows()
                             .open(isFilled.or(
                                     span -> span.first() > part.found().line() && filled.contains(span.column()))),
                     part.uncalculatedLines()));
-        }
-        return new Table(new TableSource(parts, source.encoding(), source.format(), () -> {}), columns, options);
+        });
+        return new Table(source, parts, columns, options);
     }
 
     @Override

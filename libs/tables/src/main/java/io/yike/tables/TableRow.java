@@ -30,6 +30,11 @@ public record TableRow(
         this(line, cells, fields, flaw, Set.of());
     }
 
+    /// Returns the row with other values of its fields.
+    public TableRow with(Map<String, String> changed) {
+        return new TableRow(line, cells, changed, flaw, exact);
+    }
+
     /// Counts this row against the [MemoryBudget] until the import ends, and returns it. Code that keeps rows calls it.
     public TableRow held() {
         MemoryBudget.hold(heapBytes());
@@ -53,6 +58,16 @@ public record TableRow(
     /// Returns the cell at a position from 0; empty if the row is shorter.
     public String cell(int place) {
         return place < cells.size() ? cells.get(place) : "";
+    }
+
+    /// Returns the first cell that is not empty.
+    public String firstCell() {
+        for (String cell : cells) {
+            if (!cell.isEmpty()) {
+                return cell;
+            }
+        }
+        return "";
     }
 
     /// Returns a cell for [Figure] to read. A workbook's number then has its value with either decimal mark.

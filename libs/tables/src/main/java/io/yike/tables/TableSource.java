@@ -48,10 +48,8 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
     /// @param uncalculatedLines see [Sheet]
     record Part(String name, Found found, Rows rows, Map<Integer, Long> uncalculatedLines) {}
 
-    /// Opens the file.
-    ///
-    /// @param takesAnyTable whether every sheet with a table becomes a part, whatever its headings are
-    static TableSource open(Path path, Columns columns, ReadOptions options, boolean takesAnyTable) throws IOException {
+    /// Opens the file. Every sheet with a table becomes a part, whatever its headings are.
+    static TableSource open(Path path, Columns columns, ReadOptions options) throws IOException {
         byte[] first = new byte[4];
         try (InputStream bytes = Files.newInputStream(path)) {
             bytes.readNBytes(first, 0, first.length);
@@ -65,13 +63,12 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
         } else if (XLS_RECORDS.matcher(signature).matches()) {
             workbook = XlsFile.readBare(path, options);
         } else {
-            return text(path, columns, options, takesAnyTable);
+            return text(path, columns, options);
         }
-        return workbook(path, workbook, workbook.encoding(), Format.WORKBOOK, columns, options, takesAnyTable);
+        return workbook(path, workbook, workbook.encoding(), Format.WORKBOOK, columns);
     }
 
-    private static TableSource text(Path path, Columns columns, ReadOptions options, boolean takesAnyTable)
-            throws IOException {
+    private static TableSource text(Path path, Columns columns, ReadOptions options) throws IOException {
         Charset encoding = TextFile.encoding(path, MarkupFile.withNamedEncoding(path, options));
         char[] letters = new char[FIRST_LETTERS];
         String beginning;
@@ -81,28 +78,21 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
         boolean isMarkup = beginning.stripLeading().startsWith("<");
         if (isMarkup || JsonFile.beginsLikeJson(beginning)) {
             Workbook workbook = isMarkup ? MarkupFile.read(path, encoding, beginning) : JsonFile.read(path, encoding);
-            return workbook(path, workbook, encoding, Format.STRUCTURED, columns, options, takesAnyTable);
+            return workbook(path, workbook, encoding, Format.STRUCTURED, columns);
         }
-        Part foundByNames = null;
-        Part foundByShape = null;
+        Part best = null;
         for (char separator : SEPARATORS) {
-            HeadingSearch search = new HeadingSearch(TextRecords.trying(beginning, separator), columns);
-            Rows rows = _ -> TextRecords.of(TextFile.read(path, encoding), separator);
-            Found found = takesAnyTable ? null : search.byNames();
-            if (found != null && (foundByNames == null || found.isBetterThan(foundByNames.found()))) {
-                foundByNames = new Part("", found, rows, Map.of());
-            }
+            Found found = new HeadingSearch(TextRecords.trying(beginning, separator), columns).find();
             // In a tie, a later separator beats the comma, which may be the decimal mark.
-            Found guessed =
-                    takesAnyTable ? search.byNamesOrContent() : options.assignsColumns() ? search.byShape() : null;
-            if (guessed != null
-                    && (foundByShape == null || !foundByShape.found().isBetterThan(guessed))) {
-                foundByShape = new Part("", guessed, rows, Map.of());
+            if (found != null && (best == null || !best.found().isBetterThan(found))) {
+                best = new Part("", found, _ -> TextRecords.of(TextFile.read(path, encoding), separator), Map.of());
             }
         }
-        List<Part> parts = choose(foundByNames == null ? List.of() : List.of(foundByNames), foundByShape);
-        requireParsable(parts.getFirst());
-        return new TableSource(parts, encoding, Format.DELIMITED, () -> {});
+        if (best == null) {
+            throw new UnreadableTable(Kind.NO_HEADING, "");
+        }
+        requireParsable(best);
+        return new TableSource(List.of(best), encoding, Format.DELIMITED, () -> {});
     }
 
     /// Parses the whole text, so that a stray quote is found before any row has taken effect.
@@ -116,63 +106,22 @@ record TableSource(List<Part> parts, @Nullable Charset encoding, Format format, 
         }
     }
 
-    /// Chooses between headers found by column names and one found by the table's shape. The shape wins if fewer
-    /// than two names matched, because a single match may be a title or data.
-    private static List<Part> choose(List<Part> foundByNames, @Nullable Part foundByShape) throws UnreadableTable {
-        if (foundByShape != null
-                && (foundByNames.isEmpty() || foundByNames.getFirst().found().score() < 2)) {
-            return List.of(foundByShape);
-        }
-        if (foundByNames.isEmpty()) {
-            throw new UnreadableTable(Kind.NO_HEADING, "");
-        }
-        return foundByNames;
-    }
-
     private static TableSource workbook(
-            Path path,
-            Workbook workbook,
-            @Nullable Charset encoding,
-            Format format,
-            Columns columns,
-            ReadOptions options,
-            boolean takesAnyTable)
+            Path path, Workbook workbook, @Nullable Charset encoding, Format format, Columns columns)
             throws IOException {
         try {
             long fileBytes = Files.size(path);
-            List<Part> foundByNames = new ArrayList<>();
-            Part foundByShape = null;
+            List<Part> parts = new ArrayList<>();
             for (Sheet sheet : workbook.sheets()) {
                 Rows rows = isFilled -> new BoundedRecords(sheet.rows().open(isFilled), fileBytes);
-                HeadingSearch search;
                 try (Records records = rows.open(_ -> columns.isForm())) {
-                    search = new HeadingSearch(records, columns);
-                }
-                if (takesAnyTable) {
-                    Optional.ofNullable(search.byNamesOrContent())
-                            .ifPresent(table ->
-                                    foundByNames.add(new Part(sheet.name(), table, rows, sheet.uncalculatedLines())));
-                    continue;
-                }
-                Found found = search.byNames();
-                Found best =
-                        foundByNames.isEmpty() ? null : foundByNames.getFirst().found();
-                if (found != null && (best == null || !best.isBetterThan(found))) {
-                    if (found.isBetterThan(best)) {
-                        foundByNames.clear();
-                    }
-                    foundByNames.add(new Part(sheet.name(), found, rows, sheet.uncalculatedLines()));
-                }
-                Found guessed = foundByShape == null && options.assignsColumns() ? search.byShape() : null;
-                if (guessed != null) {
-                    foundByShape = new Part(sheet.name(), guessed, rows, sheet.uncalculatedLines());
+                    Optional.ofNullable(new HeadingSearch(records, columns).find())
+                            .ifPresent(
+                                    found -> parts.add(new Part(sheet.name(), found, rows, sheet.uncalculatedLines())));
                 }
             }
-            List<Part> parts = choose(foundByNames, foundByShape);
-            if (parts.size() > 1 && !options.allSheets() && !takesAnyTable) {
-                throw new UnreadableTable(
-                        Kind.SEVERAL_SHEETS,
-                        parts.getFirst().name() + ", " + parts.getLast().name());
+            if (parts.isEmpty()) {
+                throw new UnreadableTable(Kind.NO_HEADING, "");
             }
             return new TableSource(parts, encoding, format, workbook);
         } catch (IOException | RuntimeException failure) {

@@ -31,9 +31,8 @@ public final class UnreadableTable extends IOException {
         DAMAGED_JSON,
         /// The workbook's content exceeds a size limit.
         TOO_LARGE,
-        /// More than one sheet has matching columns.
-        SEVERAL_SHEETS,
-        /// No line contains a known column heading.
+
+        /// The file has neither a known heading nor two columns.
         NO_HEADING,
         COLUMN_TWICE,
         /// The user assigned a column to a field that the import does not have.
@@ -72,8 +71,8 @@ public final class UnreadableTable extends IOException {
             case DAMAGED_WORKBOOK -> "The workbook is damaged or incomplete; save it again";
             case DAMAGED_JSON -> "The JSON is damaged or incomplete; export it again";
             case TOO_LARGE -> "The workbook's content is too large; split it, or save it as CSV";
-            case SEVERAL_SHEETS -> "Several sheets have matching columns";
-            case NO_HEADING -> "No line has a known column heading";
+
+            case NO_HEADING -> "The file has no table";
             case COLUMN_TWICE -> "A column occurs twice";
             case UNKNOWN_FIELD -> "A column is assigned to an unknown field";
             case UNKNOWN_ENCODING -> "The encoding is unknown";
@@ -87,10 +86,5 @@ public final class UnreadableTable extends IOException {
     /// Returns the names of the affected sheets or columns, or the exceeded limit, or an empty string.
     public String detail() {
         return detail;
-    }
-
-    /// Returns the [#detail], or else a sentence about the cause.
-    public String explanation() {
-        return detail.isEmpty() ? String.valueOf(getMessage()) : detail;
     }
 }

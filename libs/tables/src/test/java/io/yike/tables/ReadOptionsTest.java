@@ -184,7 +184,7 @@ class ReadOptionsTest {
     }
 
     private TableReading read(byte[] bytes, ReadOptions options) throws IOException {
-        try (Table table = Table.open(Files.write(folder.resolve("table"), bytes), COLUMNS, options)) {
+        try (Table table = Tables.open(Files.write(folder.resolve("table"), bytes), COLUMNS, options)) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 table.log().used(row, row::fields);
             }

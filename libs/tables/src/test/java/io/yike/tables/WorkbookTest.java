@@ -103,7 +103,7 @@ class WorkbookTest {
         });
 
         List<Map<String, String>> read = new ArrayList<>();
-        try (Table table = Table.open(file, shops, ReadOptions.in("CN"))) {
+        try (Table table = Tables.open(file, shops, ReadOptions.in("CN"))) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 read.add(row.fields());
             }
@@ -114,16 +114,6 @@ class WorkbookTest {
                         Map.of("street", "望江街道", "name", "甲", "lng", "121.1"),
                         Map.of("street", "望江街道", "name", "乙", "lng", "121.2"),
                         Map.of("name", "丙", "lng", "121.3"));
-    }
-
-    @Test
-    void refusesSeveralMatchingSheets() throws IOException {
-        save(book -> {
-            heading(book.newWorksheet("本周"), 0);
-            heading(book.newWorksheet("上周"), 0);
-        });
-
-        assertUnreadable(Kind.SEVERAL_SHEETS);
     }
 
     /// Each street has its own sheet, and the second has its columns in another order.
@@ -145,7 +135,7 @@ class WorkbookTest {
                 "说明");
 
         List<String> rows = new ArrayList<>();
-        try (Table table = Table.open(file, GOODS, ReadOptions.in("CN").withAllSheets(true))) {
+        try (Table table = Tables.open(file, GOODS, ReadOptions.in("CN"))) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 rows.add(row.line() + " " + row.fields().get("sku")
                         + row.fields().get("name"));
@@ -315,7 +305,7 @@ class WorkbookTest {
                 "<row><c t='s'><v>0</v></c></row><row>" + cell + "</row><row>" + cell + cell + "</row>",
                 "<si><t>条码</t></si><si><t>" + "x".repeat(10_000) + "</t></si>");
 
-        try (Table table = Table.open(file, GOODS, ReadOptions.in("CN"))) {
+        try (Table table = Tables.open(file, GOODS, ReadOptions.in("CN"))) {
             assertThat(table.next()).isNotNull().extracting(TableRow::flaw).isNull();
             assertThat(table.next()).isEqualTo(new TableRow(3, List.of(), Map.of(), RowFlaw.TOO_LONG));
         }
@@ -377,7 +367,7 @@ class WorkbookTest {
         });
 
         List<Double> prices = new ArrayList<>();
-        try (Table table = Table.open(file, GOODS.withNumbers("price"), ReadOptions.in("PT"))) {
+        try (Table table = Tables.open(file, GOODS.withNumbers("price"), ReadOptions.in("PT"))) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 Figure.read(row.fields().getOrDefault("price", ""), table.decimalMark())
                         .ifPresent(price -> prices.add(price.value().doubleValue()));
@@ -463,7 +453,7 @@ class WorkbookTest {
 
     private List<String> rows() throws IOException {
         List<String> rows = new ArrayList<>();
-        try (Table table = Table.open(file, GOODS, ReadOptions.in("CN"))) {
+        try (Table table = Tables.open(file, GOODS, ReadOptions.in("CN"))) {
             for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
                 rows.add(row.line() + " " + TableTest.shown(row));
             }

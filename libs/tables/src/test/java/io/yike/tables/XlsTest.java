@@ -127,8 +127,7 @@ class XlsTest {
             book.setSheetVisibility(2, SheetVisibility.VERY_HIDDEN);
         });
 
-        assertUnreadable(Kind.SEVERAL_SHEETS);
-        assertThat(rows(GOODS, ReadOptions.in("CN").withAllSheets(true))).containsExactly("2 1|本周", "4 1|上周");
+        assertThat(rows(GOODS, ReadOptions.in("CN"))).containsExactly("2 1|本周", "4 1|上周");
         try (TableFile file = TableFile.open(file(), GOODS, ReadOptions.in("CN"))) {
             assertThat(file.samples()).extracting(TableSample::name).containsExactly("本周", "上周");
         }
@@ -202,7 +201,7 @@ class XlsTest {
                         record(0x06, 1, 2, attributes, 7.5, new byte[2]),
                         END));
 
-        assertThat(rows()).containsExactly("2 40000|2.5|7.5");
+        assertThat(rows()).containsExactly("1 sku", "2 40000|2.5|7.5");
     }
 
     /// The sheet has compact numbers, as Excel writes them, and a chart with cells of its own.
@@ -229,7 +228,7 @@ class XlsTest {
                         END,
                         END));
 
-        assertThat(rows(GOODS, ReadOptions.in("PT"))).containsExactly("2 0012|3.5|7|Молоко");
+        assertThat(rows(GOODS, ReadOptions.in("PT"))).containsExactly("1 sku", "2 0012|3.5|7|Молоко");
     }
 
     @Test
@@ -410,7 +409,7 @@ class XlsTest {
     /// Returns each row as its number and its cells, or its flaw.
     static List<String> rows(Path file, Columns columns, ReadOptions options) throws IOException {
         List<String> rows = new ArrayList<>();
-        try (Table table = Table.open(file, columns, options)) {
+        try (Table table = Tables.open(file, columns, options)) {
             for (TableRow row = table.next(); row != null; row = table.next()) {
                 rows.add(row.line() + " " + (row.flaw() == null ? String.join("|", row.cells()) : row.flaw()));
             }

@@ -8,7 +8,6 @@ import io.yike.order.programmes.domain.Roster;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,8 +54,7 @@ public class ApplyMemberList {
             Map<TableRow, ListedMember> rows,
             Map<String, UUID> accountsByPhone,
             ListFile file,
-            EarlierImports earlier)
-            throws UnclearList {
+            EarlierImports earlier) {
         Roster roster = editMembers.lockedRoster(programmeId);
         return new Run(roster, editMembers.withoutErased(accountsByPhone), file, earlier).apply(withoutErased(rows));
     }
@@ -102,7 +100,7 @@ public class ApplyMemberList {
             roster.members().forEach(member -> byId.put(member.id().toString(), member));
         }
 
-        private Applied apply(Map<TableRow, ListedMember> rows) throws UnclearList {
+        private Applied apply(Map<TableRow, ListedMember> rows) {
             rows.values().forEach(row -> candidates(row).forEach(member -> meant.add(member.id())));
             int rejected = 0;
             for (Map.Entry<TableRow, ListedMember> row : rows.entrySet()) {
@@ -164,7 +162,7 @@ public class ApplyMemberList {
         }
 
         /// Returns the member's details afterwards; null if the member was erased or removed, and stays so.
-        private @Nullable MemberDetails apply(ListedMember row, @Nullable Member before) throws UnclearList {
+        private @Nullable MemberDetails apply(ListedMember row, @Nullable Member before) {
             boolean isCurrent = before != null && before.isCurrent();
             if (before == null ? earlier.wasErased(row.keys()) : !isCurrent && !returns(row, before)) {
                 return null;
@@ -190,12 +188,12 @@ public class ApplyMemberList {
             return details;
         }
 
-        private boolean returns(ListedMember row, Member removed) throws UnclearList {
+        private boolean returns(ListedMember row, Member removed) {
             return !earlier.changes(removed.id(), row.name(), Map.of(LISTED, YES), _ -> true)
                     .isEmpty();
         }
 
-        private MemberDetails changedDetails(ListedMember row, Member member) throws UnclearList {
+        private MemberDetails changedDetails(ListedMember row, Member member) {
             MemberDetails stored = member.details();
             return row.appliedTo(
                     stored,

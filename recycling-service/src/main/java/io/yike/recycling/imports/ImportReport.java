@@ -25,8 +25,4 @@ public record ImportReport(
 
     /// The listed bins of one material.
     public record MaterialLoad(CityMaterial material, boolean isNew, int bins, int binsPerDay) {}
-
-    public boolean hasNoEntries() {
-        return added + changed + unchanged == 0;
-    }
 }

@@ -32,7 +32,6 @@ public interface Catalogue extends Closeable {
     /// Returns how the file was read, with the sample rows of the first store.
     ImportReport report();
 
-    /// Returns prices by SKU whose unit was detected and is not being asked about; see
-    /// [ImportItems#areInOtherUnit].
+    /// Returns prices by SKU whose unit was detected; see [ImportItems#areInOtherUnit].
     Map<String, Long> detectedPrices();
 }

@@ -1,7 +1,6 @@
 package io.yike.store.importing;
 
-import io.yike.store.importing.ImportItems.ReadOutcome;
-import io.yike.store.importing.ImportItems.StartOutcome;
+import io.yike.kit.importjob.ImportProgress;
 import io.yike.store.importing.ItemImports.ItemImport;
 import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Store;
@@ -26,24 +25,8 @@ public class ImportCatalogue {
         this.stores = stores;
     }
 
-    /// A request to import a catalogue.
-    ///
-    /// @param hash the hash of the file and of the request's parameters
-    public record CatalogueRequest(
-            boolean isDryRun, String clientId, String key, String hash, ImportReview review, ImportMode mode) {}
-
     /// One store's ended import.
     public record BranchImport(Store store, ItemImport ended) {}
-
-    /// The outcome of a request.
-    public sealed interface CatalogueOutcome {
-
-        record Ended(List<BranchImport> branches) implements CatalogueOutcome {}
-
-        record InProgress() implements CatalogueOutcome {}
-
-        record KeyReused() implements CatalogueOutcome {}
-    }
 
     /// Returns the chain's stores that a catalogue can cover.
     public List<Store> listStores(UUID chainId) {
@@ -62,35 +45,19 @@ public class ImportCatalogue {
     }
 
     /// Imports the first `maxStores` stores that the catalogue covers.
-    public CatalogueOutcome run(Catalogue catalogue, CatalogueRequest request, int maxStores) throws IOException {
+    public List<BranchImport> run(Catalogue catalogue, GoodsRequest request, int maxStores, ImportProgress progress)
+            throws IOException {
         List<BranchImport> branches = new ArrayList<>();
+        progress.expect(Math.min(maxStores, catalogue.covered().size()));
         for (Store store : catalogue.covered().stream().limit(maxStores).toList()) {
             // The lines are opened first, so that an unreadable file leaves no import running.
             try (ImportLines lines = catalogue.open(store)) {
-                switch (importItems.begin(
-                        store.id(),
-                        request.isDryRun(),
-                        request.clientId(),
-                        keyOf(request.key(), store),
-                        request.hash())) {
-                    case StartOutcome.Started(ItemImport started) -> {
-                        if (!(importItems.read(store, started, lines, request.review(), request.mode(), request.hash())
-                                instanceof ReadOutcome.Finished(ItemImport finished))) {
-                            return new CatalogueOutcome.InProgress();
-                        }
-                        branches.add(new BranchImport(store, finished));
-                    }
-                    case StartOutcome.Repeated(ItemImport finished) -> branches.add(new BranchImport(store, finished));
-                    case StartOutcome.InProgress _ -> {
-                        return new CatalogueOutcome.InProgress();
-                    }
-                    case StartOutcome.KeyReused _ -> {
-                        return new CatalogueOutcome.KeyReused();
-                    }
-                }
+                branches.add(
+                        new BranchImport(store, importItems.run(store, lines, request, keyOf(request.key(), store))));
             }
+            progress.advance();
         }
-        return new CatalogueOutcome.Ended(branches);
+        return branches;
     }
 
     /// Counts the chain's stores whose import with this key has ended.

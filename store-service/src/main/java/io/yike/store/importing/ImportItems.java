@@ -1,6 +1,8 @@
 package io.yike.store.importing;
 
 import io.yike.kit.id.Ids;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
 import io.yike.memory.MemoryBudget;
 import io.yike.store.StoreSettings;
 import io.yike.store.importing.ImportLines.Line;
@@ -23,13 +25,14 @@ import io.yike.store.registering.domain.Author;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.RestrictedCategories;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.EarlierImports;
+import io.yike.tables.lists.ListImports;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,6 +62,8 @@ public class ImportItems {
     private final Items items;
     private final Barcodes barcodes;
     private final SetItems setItems;
+    private final MatchRows matchRows;
+    private final ListImports lists;
     private final RestrictedCategories restricted;
     private final StoreIndex index;
     private final SearchWarmUp searchWarmUp;
@@ -72,6 +77,8 @@ public class ImportItems {
             Items items,
             Barcodes barcodes,
             SetItems setItems,
+            MatchRows matchRows,
+            ListImports lists,
             RestrictedCategories restricted,
             StoreIndex index,
             SearchWarmUp searchWarmUp,
@@ -83,6 +90,8 @@ public class ImportItems {
         this.items = items;
         this.barcodes = barcodes;
         this.setItems = setItems;
+        this.matchRows = matchRows;
+        this.lists = lists;
         this.restricted = restricted;
         this.index = index;
         this.searchWarmUp = searchWarmUp;
@@ -113,6 +122,26 @@ public class ImportItems {
     /// Returns the number of further items that all stores together may have.
     long freeCapacity() {
         return index.freeCapacity();
+    }
+
+    /// Imports the lines, or returns the import that has finished with this key.
+    ///
+    /// @throws ProblemException if an import with the key is running, or had another file
+    public ItemImport run(Store store, ImportLines lines, GoodsRequest request, String key) throws IOException {
+        return switch (begin(store.id(), request.isDryRun(), request.clientId(), key, request.hash())) {
+            case StartOutcome.Started(ItemImport started) ->
+                read(store, started, lines, request).orElseThrow(ImportItems::inProgress);
+            case StartOutcome.Repeated(ItemImport finished) -> finished;
+            case StartOutcome.InProgress _ -> throw inProgress();
+            case StartOutcome.KeyReused _ ->
+                throw new ProblemException(Problem.unprocessable(
+                        "idempotency_key_reused", "The Idempotency-Key was used with a different request"));
+        };
+    }
+
+    private static ProblemException inProgress() {
+        return new ProblemException(
+                Problem.conflict("idempotency_key_in_progress", "A request with this Idempotency-Key is in progress"));
     }
 
     /// Starts an import, or returns the outcome of an earlier request with the same key.
@@ -150,85 +179,86 @@ public class ImportItems {
         return restarted;
     }
 
-    /// The outcome of reading the file.
-    public sealed interface ReadOutcome {
-
-        /// The file was read to the last line. If no line was applied, the import has failed.
-        record Finished(ItemImport finished) implements ReadOutcome {}
-
-        /// The import stalled for so long that another request restarted it. Only the earlier batches were
-        /// applied.
-        record Superseded() implements ReadOutcome {}
+    /// Whether a table can raise the question about items that no import has set, and it has no answer.
+    public boolean mayAsk(UUID storeId, ImportMode mode) {
+        return mode.questions().answer(EarlierImports.QUESTION) == null
+                && imports.hasItemsWithoutImport(storeId, KeptCorrections.listOf(storeId));
     }
 
-    /// Reads and applies all lines.
+    /// Compares all lines with the store's items. Each batch has its own transaction, so an import must find a missing
+    /// answer before it begins.
+    public void raiseQuestions(UUID storeId, ImportLines lines, ImportMode mode) throws IOException {
+        KeptCorrections corrections = correctionsOf(storeId, mode);
+        MemoryBudget.Holding batchMemory = MemoryBudget.holding();
+        List<Line> batch = readBatch(lines, mode, batchMemory);
+        for (boolean isFirst = true; !batch.isEmpty(); isFirst = false) {
+            matchRows.match(storeId, batch, lines.numbering(), isFirst && isLast(batch), corrections);
+            batch = readBatch(lines, mode, batchMemory);
+        }
+    }
+
+    private KeptCorrections correctionsOf(UUID storeId, ImportMode mode) {
+        return new KeptCorrections(lists.earlier(KeptCorrections.listOf(storeId), mode.questions()));
+    }
+
+    /// Reads the next lines, which take the place of the last batch in `memory`.
+    private List<Line> readBatch(ImportLines lines, ImportMode mode, MemoryBudget.Holding memory) throws IOException {
+        memory.release();
+        List<Line> batch = new ArrayList<>();
+        while (batch.size() < settings.importBatch() && lines.next() instanceof Line line) {
+            memory.add(LINE_BYTES + TableRow.heapBytes(cells(line)));
+            batch.add(mode.apply(line));
+        }
+        return batch;
+    }
+
+    private boolean isLast(List<Line> batch) {
+        return batch.size() < settings.importBatch();
+    }
+
+    /// What the batches of one import share.
+    private record Run(
+            ImportLines lines,
+            ImportReview review,
+            ImportMode mode,
+            ExpectedChanges changes,
+            KeptCorrections corrections) {}
+
+    /// Reads and applies all lines. If none was applied, the import has failed.
     ///
-    /// @param hash the hash that was passed to [#begin]
-    public ReadOutcome read(
-            Store store, ItemImport started, ImportLines lines, ImportReview review, ImportMode mode, String hash)
+    /// @return empty if the import stalled for so long that another request restarted it
+    public Optional<ItemImport> read(Store store, ItemImport started, ImportLines lines, GoodsRequest request)
             throws IOException {
-        ItemImport progress = started;
+        ImportMode mode = request.mode();
         ExpectedChanges changes = new ExpectedChanges(
                 store, restricted.rulesOf(store.id()), clock.instant(), lines.numbering() != Numbering.PROGRAM);
+        Run run = new Run(lines, request.review(), mode, changes, correctionsOf(store.id(), mode));
+        boolean drops = mode.dropsAbsent() && !started.isDryRun();
         MemoryBudget.Holding batchMemory = MemoryBudget.holding();
-        boolean ended = false;
+        ItemImport progress = started;
         try {
-            List<Line> batch = new ArrayList<>(settings.importBatch());
-            for (@Nullable Line line = lines.next(); line != null; line = lines.next()) {
-                batchMemory.add(LINE_BYTES + TableRow.heapBytes(cells(line)));
-                batch.add(mode.apply(line));
-                if (batch.size() == settings.importBatch()) {
-                    Optional<ItemImport> applied = applyBatch(
-                            progress,
-                            match(progress, batch, lines, false),
-                            lines.report(),
-                            review,
-                            mode,
-                            changes,
-                            null);
-                    if (applied.isEmpty()) {
-                        return new ReadOutcome.Superseded();
-                    }
-                    progress = applied.get();
-                    batch.clear();
-                    batchMemory.release();
+            while (progress.state() == State.RUNNING) {
+                List<Line> batch = readBatch(lines, mode, batchMemory);
+                // The import finishes only after it has dropped the items, so that a retry after a crash drops them
+                // too.
+                if (drops && batch.isEmpty()) {
+                    dropAbsent(progress, changes);
                 }
-            }
-            if (mode.dropsAbsent() && !started.isDryRun()) {
-                // The import finishes only afterwards, so that a retry after a crash also drops the items.
-                Optional<ItemImport> applied = applyBatch(
-                        progress,
-                        match(progress, batch, lines, progress.lines() == 0),
-                        lines.report(),
-                        review,
-                        mode,
-                        changes,
-                        null);
+                boolean ends = drops ? batch.isEmpty() : isLast(batch);
+                Optional<ItemImport> applied = applyBatch(progress, batch, run, ends ? request.hash() : null);
                 if (applied.isEmpty()) {
-                    return new ReadOutcome.Superseded();
+                    return applied;
                 }
                 progress = applied.get();
-                batch.clear();
-                dropAbsent(progress, changes);
             }
-            Optional<ItemImport> finished = applyBatch(
-                    progress,
-                    match(progress, batch, lines, progress.lines() == 0),
-                    lines.report(),
-                    review,
-                    mode,
-                    changes,
-                    hash);
-            ended = true;
             if (!started.isDryRun()) {
                 searchWarmUp.schedule();
             }
-            return finished.<ReadOutcome>map(ReadOutcome.Finished::new).orElseGet(ReadOutcome.Superseded::new);
+            return Optional.of(progress);
         } finally {
             batchMemory.release();
-            if (!ended) {
-                Instant now = clock.instant();
-                ItemImport failed = progress.ended(State.FAILED, null, now);
+            if (progress.state() == State.RUNNING) {
+                ItemImport failed = progress.ended(State.FAILED, null, clock.instant());
                 transactions.executeWithoutResult(_ -> imports.save(failed));
             }
         }
@@ -239,35 +269,6 @@ public class ImportItems {
             case Line.Valid valid -> valid.cells();
             case Line.Invalid invalid -> invalid.error().cells();
         };
-    }
-
-    /// Makes sure that each row changes only the item of its own goods.
-    ///
-    /// @param isWholeFile whether the batch has all lines
-    private List<Line> match(ItemImport progress, List<Line> batch, ImportLines file, boolean isWholeFile) {
-        if (batch.isEmpty()) {
-            return batch;
-        }
-        Iterator<ItemSetting> matched = Objects.requireNonNull(transactions.execute(_ -> {
-            imports.liftStatementTimeout();
-            UUID storeId = progress.storeId();
-            List<ItemSetting> rows = updates(validLines(batch, new ArrayList<>()));
-            Map<String, String> names =
-                    items.names(storeId, rows.stream().map(ItemSetting::sku).toList());
-            if (isWholeFile && file.numbering() == Numbering.ROWS) {
-                rows = ShiftedRows.follow(storeId, rows, names.keySet(), items);
-                names = items.names(storeId, rows.stream().map(ItemSetting::sku).toList());
-            }
-            rows = ReusedNumbers.mark(storeId, rows, names, items);
-            if (file.numbering() == Numbering.PROGRAM) {
-                return rows.iterator();
-            }
-            return ShortCodes.separate(storeId, rows, names.keySet(), items, barcodes)
-                    .iterator();
-        }));
-        return batch.stream()
-                .map(line -> line instanceof Line.Valid valid ? valid.with(matched.next()) : line)
-                .toList();
     }
 
     private void dropAbsent(ItemImport progress, ExpectedChanges changes) {
@@ -286,14 +287,17 @@ public class ImportItems {
     /// Applies one batch. Applies nothing and returns empty if the import has been restarted.
     ///
     /// @param hash the hash of the whole file for the last batch, otherwise null
-    private Optional<ItemImport> applyBatch(
-            ItemImport progress,
-            List<Line> batch,
-            ImportReport report,
-            ImportReview review,
-            ImportMode mode,
-            ExpectedChanges changes,
-            @Nullable String hash) {
+    private Optional<ItemImport> applyBatch(ItemImport progress, List<Line> listed, Run run, @Nullable String hash) {
+        ImportMode mode = run.mode();
+        ImportReview review = run.review();
+        ExpectedChanges changes = run.changes();
+        List<Line> batch = matchRows.match(
+                progress.storeId(),
+                listed,
+                run.lines().numbering(),
+                progress.lines() == 0 && isLast(listed),
+                run.corrections());
+        ImportReport report = run.lines().report().asking(mode.questions().list());
         Instant now = clock.instant();
         Optional<ItemImport> applied = transactions.execute(transaction -> {
             imports.liftStatementTimeout();
@@ -318,6 +322,9 @@ public class ImportItems {
                 if (decisions.get(i) instanceof ItemDecision.Rejected(ItemRefusal refusal)) {
                     errors.add(error(validLines.get(i), refusal));
                 }
+            }
+            if (!progress.isDryRun()) {
+                run.corrections().save(updates(validLines), decisions);
             }
             errors.forEach(changes::recordError);
             boolean isEndOfDryRun = hash != null && progress.isDryRun();

@@ -60,25 +60,4 @@ public interface ImportLines extends Closeable {
             }
         }
     }
-
-    /// The file as a whole cannot be read in its format. None of its lines has been applied.
-    final class Malformed extends IOException {
-
-        private final String field;
-        private final String code;
-
-        public Malformed(String field, String code, String message) {
-            super(message);
-            this.field = field;
-            this.code = code;
-        }
-
-        public String field() {
-            return field;
-        }
-
-        public String code() {
-            return code;
-        }
-    }
 }

@@ -2,12 +2,14 @@ package io.yike.store.importing;
 
 import io.yike.store.inventory.domain.StockSource;
 import io.yike.store.registering.domain.Author;
+import io.yike.tables.lists.FileQuestions;
 
 /// What a file means besides its lines.
 ///
 /// @param source where its stock figures come from
 /// @param dropsAbsent whether the items that it no longer lists are taken off sale
-public record ImportMode(Author author, StockSource source, boolean dropsAbsent) {
+/// @param questions those that arise when the lines are compared with the stored items
+public record ImportMode(Author author, StockSource source, boolean dropsAbsent, FileQuestions questions) {
 
     /// Returns the text that tells two requests apart. An omitted source gives the same text as `shelf`, as in
     /// release 0.8.0, so that a retry across the upgrade matches.

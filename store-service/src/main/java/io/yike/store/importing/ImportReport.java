@@ -5,6 +5,7 @@ import io.yike.store.registering.domain.Licence;
 import io.yike.tables.TableReading;
 import io.yike.tables.lists.ImportQuestion;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The details of an import besides its line counts.
@@ -110,6 +111,20 @@ public record ImportReport(
     }
 
     public record PriceMove(String sku, String name, Money before, Money after) {}
+
+    /// Returns the report of a table with further questions.
+    public ImportReport asking(List<ImportQuestion> further) {
+        return questions == null
+                ? this
+                : new ImportReport(
+                        heading,
+                        ignored,
+                        priceUnit,
+                        changes,
+                        reading,
+                        units,
+                        Stream.concat(questions.stream(), further.stream()).toList());
+    }
 
     ImportReport with(Changes found) {
         return new ImportReport(heading, ignored, priceUnit, found, reading, units, questions);

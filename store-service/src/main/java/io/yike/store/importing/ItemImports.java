@@ -175,6 +175,17 @@ public class ItemImports {
                 .optional();
     }
 
+    /// Whether the store has an item that no table with this name has set.
+    boolean hasItemsWithoutImport(UUID storeId, String list) {
+        return jdbc.sql("""
+                        SELECT EXISTS (SELECT FROM item WHERE store_id = :store AND NOT EXISTS (
+                            SELECT FROM imported_record WHERE list = :list AND record_id = sku COLLATE "default"))""")
+                .param("store", storeId)
+                .param("list", list)
+                .query(Boolean.class)
+                .single();
+    }
+
     /// Counts the client's imports with these keys that are not running.
     int countEnded(String clientId, List<String> keys) {
         return jdbc.sql("""

@@ -7,6 +7,7 @@ import io.yike.store.inventory.domain.StockSource;
 import io.yike.store.registering.domain.Licence;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A store's update to one item.
@@ -122,6 +123,22 @@ public record ItemSetting(
     public ItemSetting identifiedAs(String itemSku, Identity how) {
         return new ItemSetting(
                 itemSku, statement, onSale, counted, countedAt, inOwnUnit, kept, counting, source, how, remarks);
+    }
+
+    /// Returns an update that leaves these fields unchanged.
+    public ItemSetting without(Set<String> fields) {
+        return new ItemSetting(
+                sku,
+                statement.without(fields),
+                fields.contains("onSale") ? null : onSale,
+                counted,
+                countedAt,
+                inOwnUnit,
+                kept,
+                counting,
+                source,
+                identity,
+                remarks);
     }
 
     public ItemSetting withRemarks(String text) {

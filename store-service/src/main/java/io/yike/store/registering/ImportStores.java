@@ -4,7 +4,6 @@ import io.yike.store.registering.domain.BranchNames;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.registering.domain.Store;
 import io.yike.tables.lists.EarlierImports;
-import io.yike.tables.lists.ListImports;
 import io.yike.tables.lists.UnusableRow;
 import java.util.HashSet;
 import java.util.List;
@@ -159,11 +158,11 @@ public class ImportStores {
 
         private ListedStore changesOf(ListedStore row, UUID storeId, Profile before) {
             Profile kept = row.only(Set.of()).profile(storeId, before);
-            return row.only(ListImports.explaining(() -> earlier.changes(
+            return row.only(earlier.changes(
                     storeId,
                     before.name(),
                     row.values(),
-                    field -> !row.only(Set.of(field)).profile(storeId, before).equals(kept))));
+                    field -> !row.only(Set.of(field)).profile(storeId, before).equals(kept)));
         }
 
         private Imported edit(ListedStore row, Store store) {

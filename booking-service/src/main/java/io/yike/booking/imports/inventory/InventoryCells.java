@@ -6,7 +6,6 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -54,7 +53,7 @@ final class InventoryCells {
     }
 
     /// Asks the question `descriptions` if the file has any, and returns whether to publish them.
-    static boolean publishesDetails(ListFile file) throws UnclearList {
+    static boolean publishesDetails(ListFile file) {
         List<Example> examples = ListFile.examples(
                 file.rows().stream()
                         .filter(row -> !details(row).isEmpty())
@@ -62,9 +61,9 @@ final class InventoryCells {
                                 row -> -ListFile.cell(row, "details").length())),
                 InventoryCells::details);
         return !examples.isEmpty()
-                && file.questions()
-                        .choose(
+                && file.ask(
                                 "descriptions",
+                                "The file has descriptions, which may be internal notes",
                                 List.of(
                                         new Option("skip", "", List.of()),
                                         new Option(

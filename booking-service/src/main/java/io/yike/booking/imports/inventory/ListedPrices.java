@@ -10,7 +10,6 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DayOfWeek;
@@ -45,7 +44,7 @@ final class ListedPrices {
     /// Asks the question `pricePer` if any row has a price.
     ///
     /// @param meanings the options, the likeliest first
-    static ListedPrices ask(ListFile file, CityFacts city, String... meanings) throws UnclearList {
+    static ListedPrices ask(ListFile file, CityFacts city, String... meanings) {
         String field = file.table().heading().has("price") ? "price" : "weekendPrice";
         List<Example> examples = ListFile.examples(
                 file.rows().stream()

@@ -4,7 +4,6 @@ import io.yike.booking.facilities.domain.Resource;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +37,7 @@ record ListedResource(List<TableRow> rows, Map<String, String> values) {
     /// Returns the rows with only the cells that change a stored resource.
     ///
     /// @param differs whether some rows would change it
-    List<TableRow> changesTo(Resource stored, EarlierImports earlier, Predicate<List<TableRow>> differs)
-            throws UnclearList {
+    List<TableRow> changesTo(Resource stored, EarlierImports earlier, Predicate<List<TableRow>> differs) {
         return only(earlier.changes(
                 stored.id(), stored.profile().name(), values, field -> differs.test(only(Set.of(field)))));
     }

@@ -53,7 +53,7 @@ final class ToolRows {
         this.toolByLabel = toolByLabel;
     }
 
-    List<ToolRow> read() throws UnclearList {
+    List<ToolRow> read() {
         boolean hasSections = hasSections();
         List<ToolRow> read = new ArrayList<>();
         String section = "";

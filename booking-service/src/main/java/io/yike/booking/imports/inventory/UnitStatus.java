@@ -6,7 +6,6 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +24,7 @@ enum UnitStatus {
     private static final List<String> FIELDS = List.of("status", "condition");
 
     /// Asks the question `otherStatus` if the file has unknown words, and returns what they mean.
-    static UnitStatus askAboutUnknownWords(ListFile file) throws UnclearList {
+    static UnitStatus askAboutUnknownWords(ListFile file) {
         Set<String> seen = new HashSet<>();
         List<Example> examples = ListFile.examples(
                 file.rows().stream().filter(row -> !unknownWord(row).isEmpty() && seen.add(unknownWord(row))),

@@ -7,7 +7,6 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -26,7 +25,7 @@ record ListedDates(DateOrder order) {
     /// Matches the offset of an ISO time. The day is taken as written.
     private static final Pattern OFFSET = Pattern.compile("(?<=:[0-9]{2})(\\.[0-9]+)? ?(Z|[-+][0-9]{2}:?[0-9]{2})$");
 
-    static ListedDates ask(ListFile file, String... fields) throws UnclearList {
+    static ListedDates ask(ListFile file, String... fields) {
         ListedDates dayFirst = new ListedDates(DateOrder.DAY);
         ListedDates monthFirst = new ListedDates(DateOrder.MONTH);
         List<String> cells =

@@ -9,18 +9,12 @@ import io.yike.dispatch.couriers.ImportCouriers;
 import io.yike.dispatch.couriers.ImportCouriers.Imported;
 import io.yike.dispatch.couriers.ImportCouriers.RowEffect;
 import io.yike.facts.CityFacts;
-import io.yike.kit.compute.LongComputation;
-import io.yike.kit.problem.Problem;
-import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.tables.ReadOptions;
 import io.yike.tables.lists.ListImports;
-import io.yike.tables.lists.ListReader.Upload;
 import io.yike.tables.wire.TableReadings;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
@@ -30,8 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 @RestController
 class CourierImportsController implements CourierImportsApi {
-
-    private static final LongComputation LISTS = new LongComputation("courier-import");
 
     private final ListImports lists;
     private final ImportCouriers importCouriers;
@@ -75,24 +67,20 @@ class CourierImportsController implements CourierImportsApi {
             knownFleets.require(fleet);
         }
         CourierList reader = new CourierList(city.phoneNumbers());
-        ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        Map<String, String> answers = Upload.answers(
-                "sheet", sheet, "existing", existing, "newPhone", newPhone, "otherVehicle", otherVehicle, "rows", rows);
-        var upload = new Upload(ListImports.explaining(body::getFilePath), options, answers, trial, caller.subject());
-        return ResponseEntity.ok(LISTS.run(() -> lists.run(reader, "couriers " + fleet, upload, (file, earlier) -> {
-            List<Imported> imported = importCouriers.run(fleet, reader, file, earlier);
-            if (!trial && imported.isEmpty()) {
-                throw new ProblemException(
-                        Problem.unprocessable("nothing_imported", "No row of the file was imported"));
-            }
-            return new CourierImportJson(
-                    count(imported, RowEffect.ADDED),
-                    count(imported, RowEffect.CHANGED),
-                    count(imported, RowEffect.UNCHANGED),
-                    imported.stream().map(CourierImportsController::wire).toList(),
-                    List.of(json.convertValue(file.questions().list(), CourierImportQuestionJson[].class)),
-                    TableReadings.json(file.table().reading()));
-        })));
+        return lists.receive(
+                body,
+                upload -> ResponseEntity.ok(lists.run(reader, "couriers " + fleet, upload, (file, earlier) -> {
+                    List<Imported> imported = importCouriers.run(fleet, reader, file, earlier);
+                    return new CourierImportJson(
+                            count(imported, RowEffect.ADDED),
+                            count(imported, RowEffect.CHANGED),
+                            count(imported, RowEffect.UNCHANGED),
+                            imported.stream()
+                                    .map(CourierImportsController::wire)
+                                    .toList(),
+                            List.of(json.convertValue(file.questions().list(), CourierImportQuestionJson[].class)),
+                            TableReadings.json(file.table().reading()));
+                })));
     }
 
     private static int count(List<Imported> rows, RowEffect effect) {

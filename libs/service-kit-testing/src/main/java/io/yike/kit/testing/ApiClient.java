@@ -67,6 +67,11 @@ public final class ApiClient {
         return new ApiClient(service, contract, other, headers);
     }
 
+    /// Returns a copy that checks its calls against a contract which all services share.
+    ApiClient inContract(String name) {
+        return new ApiClient(name, Contract.of(name), base, headers);
+    }
+
     public String service() {
         return service;
     }

@@ -1,9 +1,14 @@
 package io.yike.kit.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.yike.kit.SampleTest;
+import io.yike.kit.importjob.ImportJobs;
+import io.yike.kit.importjob.ImportProgress;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.AccessWalk;
 import io.yike.kit.testing.ApiClient;
@@ -19,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicNode;
@@ -32,6 +38,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
@@ -45,6 +52,7 @@ class DeadLettersApiTest {
     private static final String PRIVACY = "/v1/services/sample-service/privacy-settings";
     private static final String TEXTS = "/v1/services/sample-service/texts";
     private static final String JOBS = "/v1/services/sample-service/interrupted-jobs";
+    private static final String IMPORT_JOBS = "/v1/services/sample-service/import-jobs/";
     private static final String ATTENTION = "/v1/services/sample-service/attention";
 
     @Autowired
@@ -288,6 +296,35 @@ class DeadLettersApiTest {
         });
     }
 
+    @Test
+    void anImportJobShowsItsProgressAndThenItsEnd(@Autowired ImportJobs jobs) {
+        Caller importer = Tokens.operator();
+        String key = UUID.randomUUID().toString();
+        Supplier<ApiResponse> job = () -> api().as(importer).get(IMPORT_JOBS + key);
+        ImportProgress progress = new ImportProgress();
+        progress.expect(5);
+        progress.advance();
+
+        assertThatThrownBy(() -> jobs.run(importer, key, progress, () -> {
+                    throw new IllegalStateException("refused");
+                }))
+                .hasMessage("refused");
+        assertThat(job.get().status()).isEqualTo(404);
+        assertThat(api().as(importer).get(IMPORT_JOBS + "k".repeat(129)).status())
+                .isEqualTo(400);
+
+        jobs.run(importer, key, progress, () -> {
+            await().untilAsserted(() -> assertThat(job.get().body()).contains("running", "\"done\":1", "\"total\":5"));
+            return ResponseEntity.ok(Map.of("added", 2, "names", List.of("Ana")));
+        });
+        assertThat(job.get().json().path("summary")).hasToString("{\"added\":2}");
+
+        jdbc.sql("UPDATE import_job SET summary = NULL, seen_at = now() - interval '1 minute' WHERE key = ?")
+                .param(key)
+                .update();
+        assertThat(job.get().text("/state")).isEqualTo("stopped");
+    }
+
     @TestFactory
     List<DynamicNode> allowsOnlyOperators() {
         return new AccessWalk(api())
@@ -308,6 +345,14 @@ class DeadLettersApiTest {
                 .on("listBuiltInTexts")
                 .hasFewRows("the texts come from files")
                 .as(Role.OPERATOR, () -> byOperator().get(TEXTS))
+                .on("getImportJob")
+                .asSelf(() -> {
+                    Caller importer = Tokens.caller(Role.STORE, "store:" + UUID.randomUUID());
+                    jdbc.sql("INSERT INTO import_job (client, key) VALUES (?, 'a-key')")
+                            .param(importer.keyScope())
+                            .update();
+                    return OwnersCall.by(importer).get(IMPORT_JOBS + "a-key");
+                })
                 .on("getDeadLetter")
                 .as(Role.OPERATOR, () -> byOperator().get(LETTERS + "/" + insertDeadLetter()))
                 .on("replayDeadLetters")

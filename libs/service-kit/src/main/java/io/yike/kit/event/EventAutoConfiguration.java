@@ -10,6 +10,7 @@ import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.deadline.InterruptedJobsController;
 import io.yike.kit.deadline.Recurring;
 import io.yike.kit.id.Ids;
+import io.yike.kit.importjob.ImportJobs;
 import io.yike.kit.jdbc.DeferredWrites;
 import io.yike.kit.loop.Activity;
 import io.yike.kit.loop.Loop;
@@ -303,6 +304,11 @@ class EventAutoConfiguration {
         AttentionController attentionController(
                 ConfigurableEnvironment environment, AttentionCounts counts, CurrentCaller caller) {
             return new AttentionController(environment.getProperty("spring.application.name", ""), counts, caller);
+        }
+
+        @Bean
+        ImportJobs importJobs(JdbcClient jdbc, JsonMapper json, CurrentCaller caller) {
+            return new ImportJobs(jdbc, json, caller);
         }
 
         @Bean

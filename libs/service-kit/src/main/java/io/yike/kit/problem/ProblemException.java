@@ -1,7 +1,7 @@
 package io.yike.kit.problem;
 
 /// Carries a [Problem] from an adapter to the central exception handler.
-public final class ProblemException extends RuntimeException {
+public class ProblemException extends RuntimeException {
 
     private final transient Problem problem;
 

@@ -5,6 +5,7 @@ import io.yike.tables.Table;
 import io.yike.tables.TableFile;
 import io.yike.tables.TableRow;
 import io.yike.tables.TableSample;
+import io.yike.tables.lists.FileQuestions.Unanswered;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import java.io.IOException;
@@ -96,7 +97,7 @@ public final class Branches {
         firstBranchByKey.remove("");
         Set<String> sharedKeys = new HashSet<>();
         Map<String, List<TableRow>> firstRows = new LinkedHashMap<>();
-        try (Table table = file.read(List.of(sheet.sample().sheet()), Map.of())) {
+        try (Table table = file.read(Map.of(sheet.sample().sheet(), Map.of()), _ -> false)) {
             for (TableRow row = table.next(); row != null; row = table.next()) {
                 String name = column.cell(row);
                 if (name.isEmpty() || row.flaw() != null || sheet.templateRows().containsKey(row.line())) {
@@ -131,15 +132,14 @@ public final class Branches {
     public String choose(
             FileQuestions questions,
             boolean hasAssignedColumns,
-            BiFunction<String, List<TableRow>, List<Example>> examples)
-            throws UnclearList {
+            BiFunction<String, List<TableRow>, List<Example>> examples) {
         List<Option> options = new ArrayList<>();
         firstRows.forEach((name, rows) -> options.add(new Option(name, name, examples.apply(name, rows))));
-        String branch = questions.choose("branch", options);
-        if (!hasAssignedColumns || column != null) {
-            questions.requireAnswer("body", "column_twice", "The file has several branches");
+        if (hasAssignedColumns && column == null && questions.answer("branch") == null) {
+            return options.getFirst().value();
         }
-        return branch;
+        return questions.ask(
+                "branch", new Unanswered("body", "column_twice", "The file has several branches"), options);
     }
 
     /// Measures the sheet again without the rows and columns of the other branches.

@@ -6,6 +6,8 @@ import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,6 +42,7 @@ public final class EarlierImports {
     private final String list;
     private final FileQuestions questions;
     private final Mac hmac;
+    private final Map<String, Long> nameHashes = new HashMap<>();
 
     /// Empty for a row whose record was erased.
     private final Map<UUID, Optional<String>> recordByRow = new HashMap<>();
@@ -60,21 +63,38 @@ public final class EarlierImports {
                 jdbc.sql("SELECT uuid_send(secret) FROM import_secret")
                         .query(byte[].class)
                         .single());
-        load(
-                "SELECT row_hash, record_id FROM imported_row",
-                row -> recordByRow.put(
-                        Objects.requireNonNull(row.getObject(1, UUID.class)), Optional.ofNullable(row.getString(2))));
-        load(
-                "SELECT record_id, hashes FROM imported_record",
-                row -> hashesByRecord.put(
-                        Objects.requireNonNull(row.getString(1)), Objects.requireNonNull(row.getBytes(2))));
     }
 
-    private void load(String select, RowCallbackHandler reader) {
-        jdbc.sql(select + " WHERE list = ?").param(list).query((RowCallbackHandler) row -> {
-            MemoryBudget.hold(BYTES_PER_ENTRY);
-            reader.processRow(row);
-        });
+    /// Loads what is known about all rows and records of the list.
+    public EarlierImports loadAll() {
+        jdbc.sql("SELECT row_hash, record_id FROM imported_row WHERE list = ?")
+                .param(list)
+                .query((RowCallbackHandler) row -> {
+                    MemoryBudget.hold(BYTES_PER_ENTRY);
+                    recordByRow.put(
+                            Objects.requireNonNull(row.getObject(1, UUID.class)),
+                            Optional.ofNullable(row.getString(2)));
+                });
+        jdbc.sql("SELECT record_id, hashes FROM imported_record WHERE list = ?")
+                .param(list)
+                .query((RowCallbackHandler) row -> {
+                    MemoryBudget.hold(BYTES_PER_ENTRY);
+                    putHashes(row);
+                });
+        return this;
+    }
+
+    /// Loads only these records, in place of the last ones, for a list that is saved in batches.
+    public void loadOnly(Collection<String> recordIds) {
+        hashesByRecord.clear();
+        jdbc.sql("""
+                SELECT record_id, hashes FROM unnest(?::text[]) AS wanted (id),
+                    LATERAL (SELECT * FROM imported_record WHERE list = ? AND record_id = id OFFSET 0) AS found
+                """).params(recordIds.toArray(String[]::new), list).query((RowCallbackHandler) this::putHashes);
+    }
+
+    private void putHashes(ResultSet row) throws SQLException {
+        hashesByRecord.put(Objects.requireNonNull(row.getString(1)), Objects.requireNonNull(row.getBytes(2)));
     }
 
     /// Whether an earlier file had the row. If its record cannot be found now, it has been erased or removed.
@@ -97,6 +117,11 @@ public final class EarlierImports {
         return hashesByRecord.containsKey(recordId.toString());
     }
 
+    /// Whether the last import that had this field of the record gave it this value.
+    private boolean said(Object recordId, String field, String value) {
+        return Objects.equals(unpack(recordId.toString()).get(nameHash(field)), shortHash(field + ' ' + value));
+    }
+
     /// Returns the fields in which a row changes its record: those whose value in the file has changed since the last
     /// import. If no import has set the record, the user is asked.
     ///
@@ -104,12 +129,9 @@ public final class EarlierImports {
     /// @param listed the row's values by field, without empty ones
     /// @param differs whether the record has another value in a field
     /// @throws UnclearList if the question needs an answer
-    public Set<String> changes(Object recordId, String name, Map<String, String> listed, Predicate<String> differs)
-            throws UnclearList {
-        Map<Long, Long> said = unpack(recordId.toString());
+    public Set<String> changes(Object recordId, String name, Map<String, String> listed, Predicate<String> differs) {
         Set<String> changes = new HashSet<>(listed.keySet());
-        changes.removeIf(
-                field -> Objects.equals(said.get(shortHash(field)), shortHash(field + ' ' + listed.get(field))));
+        changes.removeIf(field -> said(recordId, field, Objects.requireNonNull(listed.get(field))));
         changes.removeIf(differs.negate());
         if (changes.isEmpty() || knows(recordId)) {
             return changes;
@@ -124,7 +146,7 @@ public final class EarlierImports {
         return replacesExisting ? changes : Set.of();
     }
 
-    private void ask() throws UnclearList {
+    private void ask() {
         List<Option> options = List.of(new Option("keep", "", List.of()), new Option("replace", "", conflicts));
         replacesExisting = questions
                 .ask(QUESTION, "The file differs from records that no import has set", options)
@@ -137,9 +159,14 @@ public final class EarlierImports {
         if (!find(key).equals(Optional.of(id))) {
             unsavedRows.put(hash(key), id);
         }
+        remember(id, listed);
+    }
+
+    /// Like [#remember(String, Object, Map)], for a row that has its record's id.
+    public void remember(String id, Map<String, String> listed) {
         Map<Long, Long> before = unpack(id);
         Map<Long, Long> said = new HashMap<>(before);
-        listed.forEach((field, value) -> said.put(shortHash(field), shortHash(field + ' ' + value)));
+        listed.forEach((field, value) -> said.put(nameHash(field), shortHash(field + ' ' + value)));
         if (!knows(id) || !said.equals(before)) {
             ByteBuffer hashes = ByteBuffer.allocate(2 * Long.BYTES * said.size());
             said.forEach((field, value) -> hashes.putLong(field).putLong(value));
@@ -158,7 +185,7 @@ public final class EarlierImports {
     /// Loads what the imports of another list said, for a file that also adds records of that list. The caller saves
     /// it.
     public EarlierImports of(String otherList) {
-        return new EarlierImports(jdbc, otherList, questions);
+        return new EarlierImports(jdbc, otherList, questions).loadAll();
     }
 
     /// Stores what was noted, in the transaction that changes the records.
@@ -214,6 +241,10 @@ public final class EarlierImports {
     private UUID hash(String text) {
         ByteBuffer hash = ByteBuffer.wrap(hmac.doFinal((list + '\n' + text).getBytes(StandardCharsets.UTF_8)));
         return new UUID(hash.getLong(), hash.getLong());
+    }
+
+    private long nameHash(String field) {
+        return nameHashes.computeIfAbsent(field, this::shortHash);
     }
 
     private long shortHash(String text) {

@@ -7,11 +7,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the questions about one file, with the request's answers.
+/// Collects the questions about one file, with the request's answers. A question without an answer always stops an
+/// import, and a dry run assumes its first option.
 public final class FileQuestions {
-
-    /// A person is never asked more than this about one file.
-    private static final int MAX_QUESTIONS = 5;
 
     private static final int OPTIONS_IN_A_MESSAGE = 100;
 
@@ -33,37 +31,40 @@ public final class FileQuestions {
         return answers.get(parameter);
     }
 
-    /// Records a question that takes any answer.
-    public void offer(String parameter, List<Option> options) {
-        asked.add(new ImportQuestion(parameter, options, answers.get(parameter)));
+    /// How an import is refused if a question has no answer.
+    ///
+    /// @param field the field or parameter that the problem is about
+    public record Unanswered(String field, String code, String reason) {}
+
+    /// Asks a question, and returns the answer. A parameter is asked for once, however many rows raise its question.
+    public String ask(String parameter, String reason, List<Option> options) {
+        return ask(parameter, new Unanswered(parameter, "required", reason), options);
     }
 
-    /// Records a question, and returns its answer, or else the first option.
-    public String choose(String parameter, List<Option> options) throws UnclearList {
-        offer(parameter, options);
-        String answer = answers.getOrDefault(parameter, options.getFirst().value());
-        if (options.stream().noneMatch(option -> option.value().equals(answer))) {
+    /// Like [#ask(String, String, List)], for a question with a problem code of its own.
+    public String ask(String parameter, Unanswered refusal, List<Option> options) {
+        boolean isNew = !has(parameter);
+        String answer = askForAny(parameter, refusal, options);
+        if (isNew && options.stream().noneMatch(option -> option.value().equals(answer))) {
             throw new UnclearList(parameter, "not_allowed", howToAnswer());
         }
         return answer;
     }
 
-    /// Asks a question that a real import must answer, and returns the answer. A dry run assumes the first option.
-    /// A parameter is asked for once, however many rows raise its question.
-    public String ask(String parameter, String reason, List<Option> options) throws UnclearList {
-        if (asked.stream().anyMatch(question -> question.parameter().equals(parameter))) {
-            return answers.getOrDefault(parameter, options.getFirst().value());
+    /// Asks a question whose options are only suggestions. The caller checks the answer.
+    public String askForAny(String parameter, Unanswered refusal, List<Option> options) {
+        String answer = answers.get(parameter);
+        if (!has(parameter)) {
+            asked.add(new ImportQuestion(parameter, options, answer));
         }
-        String answer = choose(parameter, options);
-        requireAnswer(parameter, "required", reason);
-        return answer;
+        if (answer == null && !mayStayOpen) {
+            throw new UnclearList(refusal.field(), refusal.code(), refusal.reason() + ". " + howToAnswer());
+        }
+        return answer == null ? options.getFirst().value() : answer;
     }
 
-    /// Refuses the file if the last question has no answer.
-    public void requireAnswer(String field, String code, String reason) throws UnclearList {
-        if (asked.getLast().answer() == null && !mayStayOpen) {
-            throw new UnclearList(field, code, reason + ". " + howToAnswer());
-        }
+    public boolean has(String parameter) {
+        return asked.stream().anyMatch(question -> question.parameter().equals(parameter));
     }
 
     private String howToAnswer() {
@@ -75,15 +76,8 @@ public final class FileQuestions {
                 .collect(Collectors.joining(", ", "Set " + asked.getLast().parameter() + " to one of: ", ""));
     }
 
-    /// Returns the questions in the order in which they were recorded, and at most five of them.
-    ///
-    /// @param dispensable the parameters of the questions to leave out of a longer list, least important first
-    public List<ImportQuestion> list(String... dispensable) {
-        List<ImportQuestion> kept = new ArrayList<>(asked);
-        for (int i = 0; i < dispensable.length && kept.size() > MAX_QUESTIONS; i++) {
-            String parameter = dispensable[i];
-            kept.removeIf(question -> question.parameter().equals(parameter));
-        }
-        return List.copyOf(kept);
+    /// Returns the questions in the order in which they were recorded.
+    public List<ImportQuestion> list() {
+        return List.copyOf(asked);
     }
 }

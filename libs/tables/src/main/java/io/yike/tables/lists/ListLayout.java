@@ -1,10 +1,16 @@
 package io.yike.tables.lists;
 
 import io.yike.tables.Columns;
+import io.yike.tables.Heading;
+import io.yike.tables.ReadOptions;
+import io.yike.tables.TableFile;
 import io.yike.tables.TableRow;
+import io.yike.tables.TableSample;
+import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 
-/// How [ListReader] finds the sheet and the columns of one kind of list.
+/// How [ListFile] finds the sheet, the columns and the rows of one kind of list. Only [#fields] is required.
 public interface ListLayout {
 
     /// The most rows, units or bins of one import, unless a kind takes fewer.
@@ -21,6 +27,28 @@ public interface ListLayout {
         return fields.size();
     }
 
+    /// Measures each sheet. A kind overrides this if [#chooseColumns] and [#rank] cannot describe it.
+    default List<ListedSheet> measure(List<TableSample> samples, ReadOptions options) {
+        return samples.stream()
+                .map(sample -> ListedSheet.measure(sample, this, options))
+                .toList();
+    }
+
+    /// Settles the columns of a chosen sheet. A kind overrides this to ask about them.
+    default Heading assign(ListedSheet sheet, TableFile file, FileQuestions questions) throws IOException {
+        return file.assign(sheet.sample(), sheet.places());
+    }
+
+    /// Whether sheets with different headings can be imported together.
+    default boolean joinsAnySheets() {
+        return false;
+    }
+
+    /// Whether the kind gets the rows that cannot be split into cells, to report them itself.
+    default boolean takesUnreadableRows() {
+        return false;
+    }
+
     default boolean isTotal(TableRow row) {
         return TotalRows.isTotal(row);
     }
@@ -35,6 +63,12 @@ public interface ListLayout {
         return true;
     }
 
+    /// Whether a file may have more than [#maxRows], because the kind reads it with [ListFile#next].
+    default boolean isStreamed() {
+        return false;
+    }
+
+    /// The most rows that [ListFile#rows] holds.
     default int maxRows() {
         return LIMIT;
     }

@@ -25,18 +25,14 @@ public final class TotalRows {
     /// Like [#isTotal], for a list of people. Unlike a tool or a shop, nobody has a name such as "Total members".
     public static boolean isTotalOfPeople(TableRow row) {
         return isTotal(row)
-                || SUM.matcher(firstCell(row)).matches()
-                || Stream.of(firstCell(row), ListFile.cell(row, "name")).anyMatch(WITH_ANY_TEXT.asMatchPredicate());
-    }
-
-    private static String firstCell(TableRow row) {
-        return row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
+                || SUM.matcher(row.firstCell()).matches()
+                || Stream.of(row.firstCell(), ListFile.cell(row, "name")).anyMatch(WITH_ANY_TEXT.asMatchPredicate());
     }
 
     /// Whether the row's first cell or its name is such a word, alone or with a count. A place can be called Total, and
     /// has coordinates.
     public static boolean isTotal(TableRow row) {
-        return Stream.of(firstCell(row), ListFile.cell(row, "name")).anyMatch(WITH_COUNT.asMatchPredicate())
+        return Stream.of(row.firstCell(), ListFile.cell(row, "name")).anyMatch(WITH_COUNT.asMatchPredicate())
                 && !(row.fields().containsKey("latitude") && row.fields().containsKey("longitude"))
                 && !row.fields().containsKey("place");
     }

@@ -1,20 +1,28 @@
 package io.yike.tables.lists;
 
-import java.io.IOException;
+import io.yike.kit.problem.FieldProblem;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
+import java.util.List;
 import java.util.Locale;
 
 /// A list cannot be read until the user changes it, or answers one of its [questions][FileQuestions].
-public final class UnclearList extends IOException {
+public final class UnclearList extends ProblemException {
 
-    private static final long serialVersionUID = 1;
+    private final String explanation;
 
-    private final String field;
-    private final String code;
-
-    public UnclearList(String field, String code, String message) {
-        super(message);
-        this.field = field;
-        this.code = code;
+    /// Creates the refusal.
+    ///
+    /// @param field the field or parameter that the problem is about
+    public UnclearList(String field, String code, String explanation) {
+        super(new Problem(
+                400,
+                "malformed_request",
+                "The request is not valid",
+                null,
+                List.of(new FieldProblem(field, code, explanation)),
+                null));
+        this.explanation = explanation;
     }
 
     /// Creates the refusal of a file with more rows, units or bins than one import takes.
@@ -23,12 +31,8 @@ public final class UnclearList extends IOException {
                 "body", "too_large", String.format(Locale.ROOT, "The file has more than %,d %s", limit, things));
     }
 
-    /// The field or parameter that the problem is about.
-    public String field() {
-        return field;
-    }
-
-    public String code() {
-        return code;
+    @Override
+    public String getMessage() {
+        return explanation;
     }
 }

@@ -56,7 +56,7 @@ final class Grid {
     }
 
     /// Refuses a coordinate system that Yike does not know. Its numbers may fit another one, and lie far off there.
-    static void requireKnown(String text) throws UnclearList {
+    static void requireKnown(String text) {
         Optional<Integer> code = codeIn(text);
         if (code.isPresent() && !namesUsualDegrees(text) && namedIn(text).isEmpty()) {
             throw new UnclearList(

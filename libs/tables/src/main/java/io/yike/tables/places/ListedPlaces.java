@@ -1,5 +1,10 @@
 package io.yike.tables.places;
 
+import io.yike.facts.CityFacts;
+import io.yike.kit.problem.FieldProblem;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
+import io.yike.kit.wire.WireValues;
 import io.yike.tables.Figure;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnChoice;
@@ -53,11 +58,13 @@ public final class ListedPlaces {
 
     private final ListFile file;
     private final Surroundings city;
-    private final DatumChoice.Finder datums;
+    private final NamedDatums datums;
     private final boolean isProjected;
     private final Reading reading;
     private final Area area;
-    private final Datum datum;
+
+    /// The datum of the rows for which the file names none; null until such a row occurs.
+    private @Nullable Datum assumedDatum;
 
     /// What is known of the city's location.
     ///
@@ -67,7 +74,25 @@ public final class ListedPlaces {
     public record Surroundings(
             @Nullable Area area, @Nullable Coordinate centre, String country, ZoneId zone, Datum datum) {
 
-        @Nullable Area knownArea() {
+        /// Takes the city's facts. Its area includes the neighbouring towns.
+        public static Surroundings of(CityFacts city) {
+            return new Surroundings(
+                    city.bounds()
+                            .map(box -> new Area(box.south(), box.west(), box.north(), box.east()).widened())
+                            .orElse(null),
+                    city.centre()
+                            .map(centre -> new Coordinate(centre.lat(), centre.lng()))
+                            .orElse(null),
+                    city.country(),
+                    city.zone(),
+                    Datum.find(city.datum()).orElseThrow());
+        }
+
+        public Surroundings within(Area other) {
+            return new Surroundings(other, centre, country, zone, datum);
+        }
+
+        public @Nullable Area knownArea() {
             return area != null || centre == null
                     ? area
                     : new Area(
@@ -104,13 +129,11 @@ public final class ListedPlaces {
     /// Decides how the file's coordinates are read.
     ///
     /// @throws UnclearList if a question needs an answer
-    public ListedPlaces(ListFile file, Surroundings city) throws UnclearList {
+    public ListedPlaces(ListFile file, Surroundings city) {
         this.file = file;
         this.city = city;
-        this.datums = new DatumChoice.Finder(file.table());
-        for (TableRow row : file.rows()) {
-            datums.requireKnownSystem(row);
-        }
+        this.datums = new NamedDatums(file.table());
+        file.rows().forEach(datums::find);
         if (file.table().heading().texts().contains("exceededTransferLimit")) {
             file.ask(
                     "partial",
@@ -126,7 +149,8 @@ public final class ListedPlaces {
                 .orElseGet(() -> Area.around(written.stream()
                         .flatMap(each -> reading.toDegrees(each).stream())
                         .toList()));
-        this.datum = written.isEmpty() || isProjected ? Datum.WGS84 : chooseDatum();
+        // The question about the datum comes before those of the kind of list.
+        file.rows().stream().filter(row -> written(row).isPresent()).forEach(this::datumOf);
     }
 
     /// Finds the columns of the coordinates. Degrees win over metres, because some lists have both.
@@ -152,7 +176,7 @@ public final class ListedPlaces {
             choice.take(field, column -> column.share(FINE_DEGREES.asMatchPredicate()) > MOST);
         }
         choice.reserve(choice.free()
-                .filter(column -> DatumChoice.COLUMN.matcher(column.heading()).matches()
+                .filter(column -> NamedDatums.COLUMN.matcher(column.heading()).matches()
                         || (column.isNumeric() && column.hints(HINTS.values().toArray(Hint[]::new))))
                 .toList());
     }
@@ -207,7 +231,7 @@ public final class ListedPlaces {
                 .get(all.size() / 2);
     }
 
-    private Reading chooseReading(RawCoordinates typical) throws UnclearList {
+    private Reading chooseReading(RawCoordinates typical) {
         Area known = city.knownArea();
         Optional<Grid> named = isProjected ? findNamedGrid() : Optional.empty();
         List<Reading> candidates = !isProjected
@@ -236,7 +260,10 @@ public final class ListedPlaces {
         List<Reading> likeliestFirst = possible.keySet().stream()
                 .sorted(Comparator.comparingDouble(each -> city.distanceTo(Objects.requireNonNull(possible.get(each)))))
                 .toList();
-        if (likeliestFirst.size() < 2 || (named.isPresent() && known == null)) {
+        if (likeliestFirst.size() < 2
+                || (isProjected
+                        ? named.isPresent() && known == null
+                        : namesAxes() && !likeliestFirst.getFirst().isSwapped())) {
             return possible.isEmpty()
                     ? candidates.getFirst()
                     : possible.keySet().iterator().next();
@@ -251,6 +278,12 @@ public final class ListedPlaces {
                 .filter(each -> each.value().equals(answer))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /// Whether the user or the known headings say which column has the latitude.
+    private boolean namesAxes() {
+        return file.content().named().has("latitude")
+                || file.upload().options().columns().contains("latitude");
     }
 
     private static Coordinate point(RawCoordinates degrees) {
@@ -275,28 +308,60 @@ public final class ListedPlaces {
                 .findFirst();
     }
 
-    /// Asks the question `datum` in a city whose maps shift their coordinates, unless the file names its own.
-    private Datum chooseDatum() throws UnclearList {
-        if (city.datum() == Datum.WGS84 || datums.find(file.rows().getFirst()).isPresent()) {
+    private Datum datumOf(TableRow row) {
+        Optional<Datum> named = datums.find(row);
+        if (isProjected) {
             return Datum.WGS84;
         }
-        String answer = file.ask(
-                "datum",
-                "The file does not name its datum",
-                Stream.concat(Stream.of(city.datum()), Stream.of(Datum.values()))
-                        .distinct()
-                        .map(each -> new Option(each.name().toLowerCase(Locale.ROOT), "", List.of()))
-                        .toList());
-        return Datum.find(answer).orElseThrow();
+        String requested = file.questions().answer("datum");
+        if (named.isPresent() && requested != null && !named.get().name().equalsIgnoreCase(requested)) {
+            throw new ProblemException(Problem.unprocessable(
+                    "datum_conflict",
+                    "The file names another coordinate system",
+                    new FieldProblem(
+                            "datum", "datum_conflict", "the file names " + WireValues.wireValue(named.get()))));
+        }
+        if (named.isEmpty() && assumedDatum == null) {
+            assumedDatum = askForDatum(requested != null);
+        }
+        return named.orElseGet(() -> Objects.requireNonNull(assumedDatum));
     }
 
-    /// Returns the row's place in WGS 84. Without one in the city, it skips the row and returns empty.
+    /// Asks the question `datum` in a city whose maps shift their coordinates, because nothing in the numbers shows it.
+    private Datum askForDatum(boolean isRequested) {
+        List<Option> options = Stream.concat(Stream.of(city.datum()), Stream.of(Datum.values()))
+                .distinct()
+                .map(each -> new Option(WireValues.wireValue(each), "", List.of()))
+                .toList();
+        return city.datum() == Datum.WGS84 && !city.country().equals("CN") && !isRequested
+                ? Datum.WGS84
+                : Datum.find(file.ask("datum", "The file does not name its datum", options))
+                        .orElseThrow();
+    }
+
+    /// Returns the row's place in WGS 84; empty unless it has one in the city.
+    public Optional<Coordinate> find(TableRow row) {
+        return written(row).flatMap(reading::toDegrees).flatMap(each -> each.within(area, datumOf(row)));
+    }
+
+    /// Returns the reason for skipping a row that has no place in the city.
+    public String reasonFor(TableRow row) {
+        return written(row).isEmpty() ? "place_missing" : "place_outside_city";
+    }
+
+    /// Whether the row's latitude and longitude lie in the city only if they are exchanged.
+    public boolean isSwapped(TableRow row) {
+        return !isProjected
+                && written(row)
+                        .flatMap(each -> each.asWritten(area, datumOf(row)))
+                        .isEmpty();
+    }
+
+    /// Like [#find], but skips a row without a place.
     public Optional<Coordinate> findOrSkip(TableRow row) {
-        Optional<RawCoordinates> written = written(row);
-        Datum rowDatum = isProjected ? datum : datums.find(row).orElse(datum);
-        Optional<Coordinate> place = written.flatMap(reading::toDegrees).flatMap(each -> each.within(area, rowDatum));
+        Optional<Coordinate> place = find(row);
         if (place.isEmpty()) {
-            file.skip(row, written.isEmpty() ? "place_missing" : "place_outside_city");
+            file.skip(row, reasonFor(row));
         }
         return place;
     }

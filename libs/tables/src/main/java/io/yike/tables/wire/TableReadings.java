@@ -1,15 +1,40 @@
 package io.yike.tables.wire;
 
+import io.yike.contracts.common.model.ImportExampleJson;
+import io.yike.contracts.common.model.ImportOptionJson;
+import io.yike.contracts.common.model.ImportQuestionJson;
 import io.yike.contracts.common.model.TableColumnJson;
 import io.yike.contracts.common.model.TableReadingJson;
 import io.yike.contracts.common.model.TableSampleRowJson;
 import io.yike.contracts.common.model.TableSkippedRowJson;
 import io.yike.tables.TableReading;
+import io.yike.tables.lists.ImportQuestion;
+import java.util.List;
 
-/// Converts the report of how an imported file was parsed to its API form.
+/// Converts how a file was read, and the questions about it, to their API form.
 public final class TableReadings {
 
     private TableReadings() {}
+
+    public static List<ImportQuestionJson> json(List<ImportQuestion> questions) {
+        return questions.stream()
+                .map(question -> new ImportQuestionJson(
+                                question.parameter(),
+                                question.options().stream()
+                                        .map(TableReadings::json)
+                                        .toList())
+                        .answer(question.answer()))
+                .toList();
+    }
+
+    private static ImportOptionJson json(ImportQuestion.Option option) {
+        return new ImportOptionJson(
+                option.value(),
+                option.label(),
+                option.examples().stream()
+                        .map(row -> new ImportExampleJson(row.name(), row.value()))
+                        .toList());
+    }
 
     public static TableReadingJson json(TableReading reading) {
         return new TableReadingJson()

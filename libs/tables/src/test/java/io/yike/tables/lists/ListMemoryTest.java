@@ -35,8 +35,7 @@ class ListMemoryTest {
     private ListFile read(String content, int megabytes) throws IOException {
         Path file = Files.writeString(folder.resolve("list"), content);
         return new MemoryBudget((long) megabytes << 20, Duration.ZERO)
-                .run(() -> ListReader.read(
-                        NAMES, new ListReader.Upload(file, ReadOptions.in("PT"), Map.of(), true, ""), list -> list));
+                .run(() -> ListFile.open(NAMES, new Upload(file, ReadOptions.in("PT"), Map.of(), true)));
     }
 
     @Test

@@ -4,23 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.yike.tables.Columns;
-import io.yike.tables.DecimalMark;
 import io.yike.tables.ReadOptions;
-import io.yike.tables.TableFile;
-import io.yike.tables.lists.ImportQuestion.Example;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A kind of list that brings only its fields and its words: the tools of a lending library.
 class ToolListTest {
 
-    private static final Columns FIELDS = new Columns(Map.of("name", List.of("tool"), "label", List.of("tag")));
+    private static final Columns FIELDS =
+            new Columns(Map.of("name", List.of("tool"), "label", List.of("tag"), "site", List.of("branch")));
     private static final Hint LABEL = Hint.of(List.of("asset*", "inventory no"));
 
     private static final String LIST = """
@@ -36,26 +33,18 @@ class ToolListTest {
     @SuppressWarnings("NullAway.Init")
     private Path folder;
 
-    private record ToolSheet(SheetContent content, Map<String, ColumnContent> fields) implements SheetChoice.Candidate {
+    private static final ListLayout TOOLS = new ListLayout() {
+        @Override
+        public Columns fields() {
+            return FIELDS;
+        }
 
-        static ToolSheet of(SheetContent content) {
-            ColumnChoice choice = new ColumnChoice(content);
+        @Override
+        public void chooseColumns(ColumnChoice choice) {
             choice.take("label", column -> column.hints(LABEL));
-            choice.take(
-                    "name", column -> !column.hints(Hint.BRANCH), column -> column.wordShare() * column.filledShare());
-            return new ToolSheet(content, choice.fields());
+            choice.take("name", _ -> true, column -> column.wordShare() * column.filledShare());
         }
-
-        @Override
-        public int rank() {
-            return fields.size();
-        }
-
-        @Override
-        public List<Example> preview() {
-            return new ExampleRows(content.rows(), fields.get("name")).show(content.rows(), _ -> "");
-        }
-    }
+    };
 
     @Test
     void readsTheChosenBranchWithoutTheTemplatesRows() throws IOException {
@@ -66,24 +55,14 @@ class ToolListTest {
     void namesTheAnswersThatARequestLacks() {
         assertThatExceptionOfType(UnclearList.class)
                 .isThrownBy(() -> read(Map.of()))
-                .withMessageEndingWith("Set branch to one of: North, South");
+                .withMessageEndingWith("Set branch to one of: *, North, South");
     }
 
     private List<String> read(Map<String, String> answers) throws IOException {
-        FileQuestions questions = new FileQuestions(answers, false);
         Path path = Files.writeString(folder.resolve("tools.csv"), LIST);
-        try (TableFile file = TableFile.open(path, FIELDS, ReadOptions.in("US"))) {
-            List<ToolSheet> sheets = file.samples().stream()
-                    .map(sample -> SheetContent.of(sample, FIELDS.read(sample.headings()), DecimalMark.POINT))
-                    .map(ToolSheet::of)
-                    .toList();
-            ToolSheet sheet = SheetChoice.choose(sheets, questions, false).getFirst();
-            ColumnContent name = Objects.requireNonNull(sheet.fields().get("name"));
-            ColumnContent label = Objects.requireNonNull(sheet.fields().get("label"));
-            Branches branches = Branches.inRows(file, sheet.content(), name, questions, LABEL);
-            String branch = branches.choose(questions, false, (_, _) -> List.of());
-            return branches.only(branch, sheet.content(), file, FIELDS).rows().stream()
-                    .map(row -> name.cell(row) + " " + label.cell(row))
+        try (ListFile file = ListFile.open(TOOLS, new Upload(path, ReadOptions.in("US"), answers, false))) {
+            return file.rows().stream()
+                    .map(row -> ListFile.cell(row, "name") + " " + ListFile.cell(row, "label"))
                     .toList();
         }
     }

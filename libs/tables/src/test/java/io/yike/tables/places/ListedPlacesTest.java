@@ -12,7 +12,7 @@ import io.yike.tables.lists.ImportQuestion;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListLayout;
-import io.yike.tables.lists.ListReader;
+import io.yike.tables.lists.Upload;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
 import java.io.IOException;
@@ -68,8 +68,8 @@ class ListedPlacesTest {
 
     private Read read(String text, ListedPlaces.Surroundings city) throws IOException {
         Path path = Files.writeString(folder.resolve("list"), text);
-        var upload = new ListReader.Upload(path, ReadOptions.in(city.country()), Map.of(), true, "");
-        return ListReader.read(new NamedPlaces(), upload, file -> {
+        var upload = new Upload(path, ReadOptions.in(city.country()), Map.of(), true);
+        try (ListFile file = ListFile.open(new NamedPlaces(), upload)) {
             ListedPlaces places = new ListedPlaces(file, city);
             return new Read(
                     file.rows().stream()
@@ -78,7 +78,7 @@ class ListedPlacesTest {
                     file.rows().stream().map(row -> ListFile.cell(row, "name")).toList(),
                     file.questions().list(),
                     file.table().reading());
-        });
+        }
     }
 
     @ParameterizedTest

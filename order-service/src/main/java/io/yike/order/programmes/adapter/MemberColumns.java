@@ -12,7 +12,6 @@ import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListLayout;
 import io.yike.tables.lists.PersonCells;
 import io.yike.tables.lists.TotalRows;
-import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import java.math.BigDecimal;
 import java.text.Normalizer;
@@ -116,7 +115,7 @@ final class MemberColumns {
     }
 
     /// Returns the usable rows in their order, and skips the others.
-    Map<TableRow, ListedMember> read(ListFile file) throws UnclearList {
+    Map<TableRow, ListedMember> read(ListFile file) {
         file.require("No column has the members' names", "name");
         Map<TableRow, ListedMember> listed = new LinkedHashMap<>();
         for (TableRow row : file.rows()) {

@@ -8,7 +8,6 @@ import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.ProgrammeMemberJson;
 import io.yike.contracts.order.model.ProgrammeMemberPageJson;
 import io.yike.facts.CityFacts;
-import io.yike.kit.compute.LongComputation;
 import io.yike.kit.http.OmittedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
@@ -23,9 +22,6 @@ import io.yike.order.programmes.Members;
 import io.yike.order.programmes.domain.Member;
 import io.yike.order.programmes.domain.MemberDetails;
 import io.yike.order.wire.Wire;
-import io.yike.tables.ReadOptions;
-import io.yike.tables.lists.ListImports;
-import io.yike.tables.lists.ListReader.Upload;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +35,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class MembersController implements ProgrammeMembersApi {
-
-    private static final LongComputation IMPORTS = new LongComputation("member-import");
 
     private final ProgrammeAccess access;
     private final Members members;
@@ -152,15 +146,7 @@ class MembersController implements ProgrammeMembersApi {
             @Nullable String existing,
             @Nullable String rows) {
         UUID id = access.get(programmeId).id();
-        ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        Map<String, String> answers = Upload.answers("sheet", sheet, "existing", existing, "rows", rows);
-        var upload = new Upload(
-                ListImports.explaining(body::getFilePath),
-                options,
-                answers,
-                trial,
-                currentCaller.get().subject());
-        return ResponseEntity.ok(IMPORTS.run(() -> importMembers.run(id, upload, removeAbsent)));
+        return importMembers.run(id, body, removeAbsent);
     }
 
     private Member save(

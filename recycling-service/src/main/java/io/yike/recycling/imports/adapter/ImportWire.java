@@ -2,28 +2,26 @@ package io.yike.recycling.imports.adapter;
 
 import io.yike.contracts.recycling.model.ImportedBinsJson;
 import io.yike.contracts.recycling.model.ImportedMaterialJson;
-import io.yike.contracts.recycling.model.RecyclingImportExampleJson;
 import io.yike.contracts.recycling.model.RecyclingImportJson;
-import io.yike.contracts.recycling.model.RecyclingImportOptionJson;
 import io.yike.contracts.recycling.model.RecyclingImportQuestionJson;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.wire.Wire;
-import io.yike.tables.lists.ImportQuestion;
-import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.wire.TableReadings;
+import java.util.List;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Maps the report of an import to its API type.
 final class ImportWire {
 
     private ImportWire() {}
 
-    static RecyclingImportJson report(ImportReport report) {
+    static RecyclingImportJson report(ImportReport report, JsonMapper json) {
         ImportReport.Bins bins = report.bins();
         return new RecyclingImportJson(
                         report.added(),
                         report.changed(),
                         report.unchanged(),
-                        report.questions().stream().map(ImportWire::question).toList(),
+                        List.of(json.convertValue(report.questions(), RecyclingImportQuestionJson[].class)),
                         TableReadings.json(report.reading()))
                 .bins(bins == null ? null : bins(bins));
     }
@@ -43,21 +41,5 @@ final class ImportWire {
                                 .secondName(each.material().secondName()))
                         .toList(),
                 bins.places().stream().map(Wire::point).toList());
-    }
-
-    private static RecyclingImportQuestionJson question(ImportQuestion question) {
-        return new RecyclingImportQuestionJson(
-                        question.parameter(),
-                        question.options().stream().map(ImportWire::option).toList())
-                .answer(question.answer());
-    }
-
-    private static RecyclingImportOptionJson option(Option option) {
-        return new RecyclingImportOptionJson(
-                option.value(),
-                option.label(),
-                option.examples().stream()
-                        .map(example -> new RecyclingImportExampleJson(example.name(), example.value()))
-                        .toList());
     }
 }

@@ -3,20 +3,14 @@ package io.yike.recycling.imports.adapter;
 import io.yike.contracts.recycling.api.RecyclingImportsApi;
 import io.yike.contracts.recycling.model.RecyclingImportJson;
 import io.yike.contracts.recycling.model.RecyclingListJson;
-import io.yike.facts.CityFacts;
-import io.yike.kit.compute.LongComputation;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.imports.items.ImportItems;
 import io.yike.recycling.imports.points.ImportPoints;
-import io.yike.recycling.wire.Wire;
-import io.yike.tables.ReadOptions;
 import io.yike.tables.lists.ListImports;
-import io.yike.tables.lists.ListReader;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,21 +18,27 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 @RestController
 class ImportsController implements RecyclingImportsApi {
 
-    private static final LongComputation IMPORTS = new LongComputation("recycling-import");
-
     private final ImportPoints importPoints;
     private final ImportItems importItems;
-    private final CityFacts city;
+    private final ListImports lists;
+    private final JsonMapper json;
     private final CurrentCaller currentCaller;
 
-    ImportsController(ImportPoints importPoints, ImportItems importItems, CityFacts city, CurrentCaller currentCaller) {
+    ImportsController(
+            ImportPoints importPoints,
+            ImportItems importItems,
+            ListImports lists,
+            JsonMapper json,
+            CurrentCaller currentCaller) {
         this.importPoints = importPoints;
         this.importItems = importItems;
-        this.city = city;
+        this.lists = lists;
+        this.json = json;
         this.currentCaller = currentCaller;
     }
 
@@ -53,22 +53,15 @@ class ImportsController implements RecyclingImportsApi {
             @Nullable String sheet,
             @Nullable String answers,
             @Nullable String rows) {
-        Caller caller = currentCaller.get();
-        caller.require(Role.OPERATOR);
+        currentCaller.get().require(Role.OPERATOR);
         Map<String, String> given = parse(Objects.requireNonNullElse(answers, ""));
-        given.compute("sheet", (_, _) -> sheet);
-        given.compute("rows", (_, _) -> rows);
-        ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
-        var upload = new ListReader.Upload(
-                ListImports.explaining(body::getFilePath), options, given, trial, caller.subject());
-        ImportReport report = IMPORTS.run(() -> switch (list) {
-            case POINTS -> importPoints.run(upload);
-            case ITEMS -> importItems.run(upload);
+        return lists.receive(body, upload -> {
+            ImportReport report = switch (list) {
+                case POINTS -> importPoints.run(upload.withAnswers(given));
+                case ITEMS -> importItems.run(upload.withAnswers(given));
+            };
+            return ResponseEntity.ok(ImportWire.report(report, json));
         });
-        if (!trial && report.hasNoEntries()) {
-            throw Wire.unprocessable("nothing_imported", "No row of the file was imported", "body");
-        }
-        return ResponseEntity.ok(ImportWire.report(report));
     }
 
     private static Map<String, String> parse(String answers) {

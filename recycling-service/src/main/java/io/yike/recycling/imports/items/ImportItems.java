@@ -12,8 +12,8 @@ import io.yike.recycling.wire.Wire;
 import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListImports;
-import io.yike.tables.lists.ListReader;
 import io.yike.tables.lists.UnclearList;
+import io.yike.tables.lists.Upload;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,11 +47,11 @@ public class ImportItems {
         this.city = city;
     }
 
-    public ImportReport run(ListReader.Upload upload) {
+    public ImportReport run(Upload upload) {
         return lists.run(new ItemColumns(), "bulky items", upload, this::save);
     }
 
-    private ImportReport save(ListFile file, EarlierImports earlier) throws UnclearList {
+    private ImportReport save(ListFile file, EarlierImports earlier) {
         List<ItemRow> rows = ItemRow.readAll(file, city);
         if (rows.size() > MAX_ITEMS) {
             throw UnclearList.tooLarge(MAX_ITEMS, "items");

@@ -19,16 +19,15 @@ import io.yike.recycling.schedules.domain.Schedule;
 import io.yike.recycling.sensors.SensorNetworks;
 import io.yike.tables.Cells;
 import io.yike.tables.lists.EarlierImports;
+import io.yike.tables.lists.FileQuestions.Unanswered;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListImports;
-import io.yike.tables.lists.ListReader;
 import io.yike.tables.lists.UnclearList;
-import io.yike.tables.places.Area;
+import io.yike.tables.lists.Upload;
 import io.yike.tables.places.ListedPlaces;
 import io.yike.travel.Coordinate;
-import io.yike.travel.Datum;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +35,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -87,22 +85,17 @@ public class ImportPoints {
         this.city = city;
     }
 
-    public ImportReport run(ListReader.Upload upload) {
+    public ImportReport run(Upload upload) {
         PointColumns columns = new PointColumns(upload.options().columns());
         return lists.run(
                 columns,
                 "points",
-                new ListReader.Upload(
-                        upload.path(),
-                        upload.options().withColumns(columns.assignedFields()),
-                        upload.answers(),
-                        upload.isDryRun(),
-                        upload.actor()),
+                upload.with(upload.options().withColumns(columns.assignedFields())),
                 (file, earlier) -> run(file, earlier, columns));
     }
 
     private ImportReport run(ListFile file, EarlierImports earlier, PointColumns columns) throws IOException {
-        ListedPlaces places = new ListedPlaces(file, surroundings(city));
+        ListedPlaces places = new ListedPlaces(file, ListedPlaces.Surroundings.of(city));
         ListedMaterials listedMaterials = new ListedMaterials(file, materials.list(), city.languages());
         ListedSchedules schedules = new ListedSchedules(file);
         List<PointChange> changes = compare(
@@ -147,20 +140,7 @@ public class ImportPoints {
         return report(file, columns, changes, loads);
     }
 
-    static ListedPlaces.Surroundings surroundings(CityFacts city) {
-        return new ListedPlaces.Surroundings(
-                city.bounds()
-                        .map(box -> new Area(box.south(), box.west(), box.north(), box.east()).widened())
-                        .orElse(null),
-                city.centre()
-                        .map(centre -> new Coordinate(centre.lat(), centre.lng()))
-                        .orElse(null),
-                city.country(),
-                city.zone(),
-                Datum.find(city.datum()).orElseThrow());
-    }
-
-    private Optional<UUID> chooseNetwork(ListFile file) throws UnclearList {
+    private Optional<UUID> chooseNetwork(ListFile file) {
         if (file.rows().stream().allMatch(row -> ListFile.cell(row, "sensor").isEmpty())) {
             return Optional.empty();
         }
@@ -174,13 +154,11 @@ public class ImportPoints {
     }
 
     /// Compares the sites with the stored points, and reports their rows as used or skipped.
-    private List<PointChange> compare(ListFile file, EarlierImports earlier, List<ListedSite> sites)
-            throws UnclearList {
+    private List<PointChange> compare(ListFile file, EarlierImports earlier, List<ListedSite> sites) {
         Map<Integer, String> earlierIds = new HashMap<>();
         IntStream.range(0, sites.size())
                 .forEach(i -> earlier.find(sites.get(i).key()).ifPresent(id -> earlierIds.put(i, id)));
-        Map<Integer, SiteNumbers.Known> matches =
-                siteNumbers.match(sites, earlierIds, site -> ListImports.explaining(() -> hasMoved(file, site)));
+        Map<Integer, SiteNumbers.Known> matches = siteNumbers.match(sites, earlierIds, site -> hasMoved(file, site));
         Map<UUID, RecyclingPoint> stored = points.find(
                 matches.values().stream().map(SiteNumbers.Known::pointId).toList());
         Map<UUID, Device> devices = points
@@ -256,7 +234,7 @@ public class ImportPoints {
     }
 
     /// Asks the question `knownNumber`, because each district may number its points from 1.
-    private static boolean hasMoved(ListFile file, ListedSite site) throws UnclearList {
+    private static boolean hasMoved(ListFile file, ListedSite site) {
         List<Example> example = List.of(new Example(site.name(), String.valueOf(site.number())));
         return file.ask(
                         "knownNumber",
@@ -306,7 +284,7 @@ public class ImportPoints {
     }
 
     /// The first option is the commonest volume of the material's other bins.
-    private static int askLitres(ListFile file, CityMaterial material, List<BinChange> bins) throws UnclearList {
+    private static int askLitres(ListFile file, CityMaterial material, List<BinChange> bins) {
         String parameter = "litres." + material.code();
         Optional<Integer> commonest = bins.stream()
                 .flatMap(bin -> Stream.ofNullable(bin.listed().litres()))
@@ -319,9 +297,11 @@ public class ImportPoints {
                 .distinct()
                 .map(String::valueOf)
                 .toList();
-        file.questions().offer(parameter, ListedMaterials.about(material.code(), values));
-        file.questions().requireAnswer(parameter, "required", "Some bins have no volume");
-        String answer = Objects.requireNonNullElse(file.questions().answer(parameter), values.getFirst());
+        String answer = file.questions()
+                .askForAny(
+                        parameter,
+                        new Unanswered(parameter, "required", "Some bins have no volume"),
+                        ListedMaterials.about(material.code(), values));
         if (!answer.matches("[1-9][0-9]{0,4}") || Integer.parseInt(answer) > MAX_LITRES) {
             throw new UnclearList(parameter, "not_allowed", "Set " + parameter + " to a whole number from 1 to 50000");
         }

@@ -5,6 +5,7 @@ import io.yike.recycling.imports.ListedTexts;
 import io.yike.recycling.points.domain.CityMaterial;
 import io.yike.recycling.points.domain.Material;
 import io.yike.tables.Cells;
+import io.yike.tables.lists.FileQuestions.Unanswered;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
@@ -64,7 +65,7 @@ final class ListedMaterials {
     }
 
     /// Returns the materials that a cell or a heading names; none if the operator leaves it out.
-    List<CityMaterial> named(String cell) throws UnclearList {
+    List<CityMaterial> named(String cell) {
         List<CityMaterial> known = byCell.get(cell);
         if (known != null) {
             return known;
@@ -135,7 +136,7 @@ final class ListedMaterials {
                 code, _ -> new CityMaterial(code, standard.family(), name, secondName, standard.gramsPerLitre(), null));
     }
 
-    private Optional<CityMaterial> ask(String word) throws UnclearList {
+    private Optional<CityMaterial> ask(String word) {
         String key = ListedTexts.fingerprint(word);
         Optional<CityMaterial> earlier = answers.get(key);
         if (earlier != null || answers.size() == MAX_QUESTIONS) {
@@ -169,20 +170,19 @@ final class ListedMaterials {
     /// Returns the materials of a row that names none.
     ///
     /// @param othersNameTheirs whether the file has materials, so that such a row is likely a mistake
-    List<CityMaterial> assumed(boolean othersNameTheirs) throws UnclearList {
+    List<CityMaterial> assumed(boolean othersNameTheirs) {
         if (assumed != null) {
             return assumed;
         }
         List<String> usual = List.of("glass:paper:plastic", SKIP);
         List<String> values = othersNameTheirs ? usual.reversed() : usual;
-        file.questions()
-                .offer(
+        String answer = file.questions()
+                .askForAny(
                         "materials",
+                        new Unanswered("materials", "required", "Some rows name no material"),
                         values.stream()
                                 .map(value -> new Option(value, "", List.of()))
                                 .toList());
-        file.questions().requireAnswer("materials", "required", "Some rows name no material");
-        String answer = Objects.requireNonNullElse(file.questions().answer("materials"), values.getFirst());
         List<String> codes = answer.equals(SKIP) ? List.of() : List.of(answer.split(":", -1));
         if (!stored.keySet().containsAll(codes)) {
             throw new UnclearList(

@@ -10,7 +10,6 @@ import io.yike.tables.Cells;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.Hint;
 import io.yike.tables.lists.ListFile;
-import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
 import java.time.DayOfWeek;
 import java.util.EnumSet;
@@ -49,7 +48,7 @@ final class ListedSchedules {
     }
 
     /// Returns a row's own schedule; empty if it follows its material's.
-    Optional<Schedule> of(TableRow row) throws UnclearList {
+    Optional<Schedule> of(TableRow row) {
         String cell = Cells.cut(ListFile.cell(row, "schedule"), 100);
         if (cell.isEmpty()) {
             return Optional.empty();
@@ -77,7 +76,7 @@ final class ListedSchedules {
     /// Asks for the schedule of a material that has none.
     ///
     /// @param isInUse whether the city has such bins already, which a schedule would send crews to
-    Optional<Schedule> askFor(CityMaterial material, boolean isInUse) throws UnclearList {
+    Optional<Schedule> askFor(CityMaterial material, boolean isInUse) {
         String usual = switch (material.family()) {
             case GLASS, METAL, TEXTILES, OTHER -> "every-2";
             case PAPER, PLASTIC, MIXED -> "times-2";
@@ -87,7 +86,7 @@ final class ListedSchedules {
                 "schedule." + material.code(), "The material has no schedule", material.code(), isInUse ? NONE : usual);
     }
 
-    private Optional<Schedule> ask(String parameter, String reason, String subject, String first) throws UnclearList {
+    private Optional<Schedule> ask(String parameter, String reason, String subject, String first) {
         String answer = file.ask(
                 parameter,
                 reason,

@@ -115,7 +115,7 @@ final class SiteReader {
         site.rows().add(row);
     }
 
-    private boolean countsEachRow() throws UnclearList {
+    private boolean countsEachRow() {
         List<Option> options = List.of(new Option("once", "", List.of()), new Option("each", "", List.of()));
         return file.ask("samePlace", "Several rows without materials have the same place", options)
                 .equals("each");
@@ -130,7 +130,7 @@ final class SiteReader {
                 .strip();
     }
 
-    private ListedSite.Row readRow(TableRow row) throws UnclearList {
+    private ListedSite.Row readRow(TableRow row) {
         List<CityMaterial> listed = new ArrayList<>();
         boolean namesAny = false;
         for (ColumnContent column : perMaterial) {

@@ -9,26 +9,26 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.store.importing.Catalogue;
+import io.yike.store.importing.GoodsRequest;
 import io.yike.store.importing.ImportCatalogue;
 import io.yike.store.importing.ImportCatalogue.BranchImport;
-import io.yike.store.importing.ImportCatalogue.CatalogueOutcome;
-import io.yike.store.importing.ImportCatalogue.CatalogueRequest;
 import io.yike.store.importing.ImportItems;
+import io.yike.store.importing.ImportLines;
+import io.yike.store.importing.ImportMode;
 import io.yike.store.importing.ImportReport;
 import io.yike.store.importing.ItemImports;
 import io.yike.store.importing.ItemImports.ItemImport;
 import io.yike.store.importing.ItemImports.LineError;
 import io.yike.store.importing.SummedChanges;
 import io.yike.store.importing.reading.CatalogueFile;
-import io.yike.store.importing.reading.ImportOptions;
 import io.yike.store.inventory.Items;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.words.LanguageWords;
+import io.yike.tables.wire.TableReadings;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -81,8 +81,6 @@ class CatalogueImports {
         this.json = json;
     }
 
-    record CatalogueUpload(Path path, ImportOptions options, boolean isNdjson) {}
-
     @GetMapping(
             path = ImportsApi.PATH_GET_CATALOGUE_PROGRESS,
             produces = {"application/json", "application/problem+json"})
@@ -94,8 +92,7 @@ class CatalogueImports {
                 importCatalogue.countFinished(chainId, currentCaller.get().keyScope(), key));
     }
 
-    CatalogueImportJson run(
-            UUID chainId, CatalogueUpload upload, CatalogueRequest request, int maxStores, Locale language)
+    CatalogueImportJson run(UUID chainId, GoodsFile upload, GoodsRequest request, int maxStores, Locale language)
             throws IOException {
         List<Store> stores = importCatalogue.listStores(chainId);
         var file = new CatalogueFile(
@@ -106,14 +103,33 @@ class CatalogueImports {
                 sku -> stores.stream()
                         .limit(STORES_LOOKED_UP)
                         .anyMatch(store -> items.find(store.id(), sku).isPresent()));
+        if (!upload.isNdjson() && !request.isDryRun()) {
+            raiseQuestions(file, request.mode());
+        }
         try (Catalogue catalogue = upload.isNdjson() ? file.openNdjson(json) : file.openTable()) {
             check(catalogue);
-            return switch (importCatalogue.run(catalogue, request, maxStores)) {
-                case CatalogueOutcome.Ended(List<BranchImport> branches) ->
-                    result(catalogue, branches, request.isDryRun(), language);
-                case CatalogueOutcome.InProgress _ -> throw ImportsController.inProgress();
-                case CatalogueOutcome.KeyReused _ -> throw ImportsController.keyReused();
-            };
+            return result(
+                    catalogue,
+                    importCatalogue.run(catalogue, request, maxStores, upload.progress()),
+                    request,
+                    language);
+        }
+    }
+
+    private void raiseQuestions(CatalogueFile file, ImportMode mode) throws IOException {
+        List<Store> asked = file.stores().stream()
+                .filter(store -> importItems.mayAsk(store.id(), mode))
+                .toList();
+        if (asked.isEmpty()) {
+            return;
+        }
+        try (Catalogue catalogue = file.openTable()) {
+            for (Store store :
+                    catalogue.covered().stream().filter(asked::contains).toList()) {
+                try (ImportLines lines = catalogue.open(store)) {
+                    importItems.raiseQuestions(store.id(), lines, mode);
+                }
+            }
         }
     }
 
@@ -132,14 +148,14 @@ class CatalogueImports {
     }
 
     private CatalogueImportJson result(
-            Catalogue catalogue, List<BranchImport> branches, boolean isDryRun, Locale language) {
+            Catalogue catalogue, List<BranchImport> branches, GoodsRequest request, Locale language) {
         Catalogue.Leftovers leftovers = catalogue.leftovers();
         List<ItemImport> ended = branches.stream().map(BranchImport::ended).toList();
         List<LineError> errors = firstErrors(leftovers.errors(), ended);
         long accepted =
                 ended.stream().mapToLong(each -> each.lines() - each.rejected()).sum();
         long rejected = ended.stream().mapToLong(ItemImport::rejected).sum() + leftovers.unknownBranchRows();
-        if (accepted == 0 && !isDryRun) {
+        if (accepted == 0 && !request.isDryRun()) {
             List<FieldProblem> first = errors.stream()
                     .limit(PROBLEMS_SHOWN)
                     .map(error -> ImportsController.problem(error, language))
@@ -148,7 +164,8 @@ class CatalogueImports {
             throw new ProblemException(
                     new Problem(422, "nothing_imported", "No line of the file was imported", detail, first, null));
         }
-        ImportReport report = catalogue.report();
+        ImportReport report =
+                catalogue.report().asking(request.mode().questions().list());
         List<ImportReport.Changes> changes = ended.stream()
                 .flatMap(each -> Stream.ofNullable(each.report().changes()))
                 .toList();
@@ -167,12 +184,7 @@ class CatalogueImports {
                 .priceUnit(report.priceUnit())
                 .changes(changes.isEmpty() ? null : ImportWire.changes(SummedChanges.of(changes)))
                 .reading(report.reading() == null ? null : ImportWire.reading(report.reading()))
-                .questions(
-                        report.questions() == null
-                                ? null
-                                : report.questions().stream()
-                                        .map(ImportWire::question)
-                                        .toList())
+                .questions(report.questions() == null ? null : TableReadings.json(report.questions()))
                 .units(
                         report.units() == null
                                 ? null

@@ -7,11 +7,8 @@ import static io.yike.kit.wire.WireValues.wireValue;
 import io.yike.contracts.store.model.ImportChangesJson;
 import io.yike.contracts.store.model.ImportDoubtJson;
 import io.yike.contracts.store.model.ImportErrorJson;
-import io.yike.contracts.store.model.ImportExampleJson;
 import io.yike.contracts.store.model.ImportMainErrorJson;
-import io.yike.contracts.store.model.ImportOptionJson;
 import io.yike.contracts.store.model.ImportOutcomeJson;
-import io.yike.contracts.store.model.ImportQuestionJson;
 import io.yike.contracts.store.model.ImportedCategoryJson;
 import io.yike.contracts.store.model.ImportedGoodsJson;
 import io.yike.contracts.store.model.ItemFileColumnJson;
@@ -32,7 +29,7 @@ import io.yike.store.importing.reading.Units;
 import io.yike.store.registering.domain.Licence;
 import io.yike.store.wire.Wire;
 import io.yike.tables.TableReading;
-import io.yike.tables.lists.ImportQuestion;
+import io.yike.tables.wire.TableReadings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -101,28 +98,12 @@ final class ImportWire {
             json.reading(reading(report.reading()));
         }
         if (report.questions() != null) {
-            json.questions(report.questions().stream().map(ImportWire::question).toList());
+            json.questions(TableReadings.json(report.questions()));
         }
         if (report.units() != null) {
             json.units(report.units().stream().map(ImportWire::unit).toList());
         }
         return report.changes() == null ? json : json.changes(changes(report.changes()));
-    }
-
-    static ImportQuestionJson question(ImportQuestion question) {
-        return new ImportQuestionJson(
-                        question.parameter(),
-                        question.options().stream().map(ImportWire::option).toList())
-                .answer(question.answer());
-    }
-
-    private static ImportOptionJson option(ImportQuestion.Option option) {
-        return new ImportOptionJson(
-                option.value(),
-                option.label(),
-                option.examples().stream()
-                        .map(row -> new ImportExampleJson(row.name(), row.value()))
-                        .toList());
     }
 
     private static ImportOutcomeJson outcome(ImportReport.SaleForecast outcome) {

@@ -3,19 +3,15 @@ package io.yike.store.importing.adapter;
 import static io.yike.kit.wire.WireValues.constant;
 
 import io.yike.contracts.store.api.ImportsApi;
-import io.yike.contracts.store.model.ItemImportJson;
 import io.yike.facts.CityFacts;
 import io.yike.kit.compute.LongComputation;
-import io.yike.kit.problem.BodyTooLarge;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.store.StoreSettings;
-import io.yike.store.importing.ImportCatalogue.CatalogueRequest;
+import io.yike.store.importing.GoodsRequest;
 import io.yike.store.importing.ImportItems;
-import io.yike.store.importing.ImportItems.ReadOutcome;
-import io.yike.store.importing.ImportItems.StartOutcome;
 import io.yike.store.importing.ImportLines;
 import io.yike.store.importing.ImportMode;
 import io.yike.store.importing.ImportReview;
@@ -37,6 +33,9 @@ import io.yike.store.registering.domain.Store;
 import io.yike.store.words.LanguageWords;
 import io.yike.tables.MoneyUnit;
 import io.yike.tables.ReadOptions;
+import io.yike.tables.lists.FileQuestions;
+import io.yike.tables.lists.ListImports;
+import io.yike.tables.lists.UnclearList;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -57,6 +56,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.Resource;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -65,13 +65,14 @@ import org.springframework.validation.annotation.Validated;
 import org.springframework.web.HttpMediaTypeNotSupportedException;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Receives import files over HTTP and streams them to disk. It uses the generated paths but not the generated
-/// interface, which would hold the whole body in memory. A store's file and a chain's catalogue take the same options.
+/// Receives lists of goods. A store's file and a chain's catalogue take the same options, so one method serves their
+/// four generated paths.
 @RestController
 @Validated
 class ImportsController {
@@ -82,6 +83,20 @@ class ImportsController {
     private static final LongComputation IMPORTS = new LongComputation("item-import", 8);
 
     private static final int PROBLEMS_SHOWN = 20;
+
+    /// The parameters that answer the questions about a file.
+    private static final Set<String> QUESTIONS = Set.of(
+            "sheet",
+            "branch",
+            "rows",
+            "priceColumn",
+            "nameColumn",
+            "discount",
+            "visibilityColumn",
+            "soldBy",
+            "addTax",
+            "uncounted",
+            "existing");
     private static final MediaType NDJSON = new MediaType("application", "x-ndjson");
 
     /// The accepted content types. The real format is detected from the content, because browsers on Windows send CSV
@@ -93,6 +108,7 @@ class ImportsController {
             new MediaType("application", "vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
             NDJSON);
 
+    private final ListImports lists;
     private final ImportItems importItems;
     private final CatalogueImports catalogues;
     private final ItemImports imports;
@@ -107,6 +123,7 @@ class ImportsController {
     private final Clock clock;
 
     ImportsController(
+            ListImports lists,
             ImportItems importItems,
             CatalogueImports catalogues,
             ItemImports imports,
@@ -119,6 +136,7 @@ class ImportsController {
             CityFacts city,
             JsonMapper json,
             Clock clock) {
+        this.lists = lists;
         this.importItems = importItems;
         this.catalogues = catalogues;
         this.imports = imports;
@@ -141,7 +159,7 @@ class ImportsController {
                 ImportsApi.PATH_TRY_CATALOGUE
             },
             produces = {"application/json", "application/problem+json"})
-    ResponseEntity<?> importItems(
+    ResponseEntity<Object> importItems(
             @PathVariable(value = "storeId", required = false) @Nullable UUID storeId,
             @PathVariable(value = "chainId", required = false) @Nullable UUID chainId,
             @RequestHeader("Idempotency-Key") @Pattern(regexp = "^[\\x21-\\x7E]+$") @Size(min = 8, max = 128) String key,
@@ -163,6 +181,8 @@ class ImportsController {
                     @Pattern(regexp = "[0-9,]+") @Size(max = 5000) @Nullable String confirmedLines,
             @RequestParam(value = "lineLicences", required = false) @Size(max = 2000) @Nullable String lineLicences,
             @RequestParam(value = "sheet", required = false) @Size(max = 200) @Nullable String sheet,
+            @RequestParam(value = "rows", required = false) @Size(max = 200) @Nullable String rows,
+            @RequestParam(value = "existing", required = false) @Pattern(regexp = "keep|replace") @Nullable String existing,
             @RequestParam(value = "branch", required = false) @Size(max = 200) @Nullable String branch,
             @RequestParam(value = "priceColumn", required = false) @Pattern(regexp = "[0-9]{1,3}") @Nullable String priceColumn,
             @RequestParam(value = "nameColumn", required = false) @Pattern(regexp = "[0-9]{1,3}") @Nullable String nameColumn,
@@ -174,14 +194,15 @@ class ImportsController {
             @RequestParam(value = "addTax", required = false)
                     @Pattern(regexp = "rows|[0-9]{1,2}(\\.[0-9]{1,3})?")
                     @Nullable String addTax,
-            @RequestParam(value = "uncounted", required = false) @Pattern(regexp = "missing|all") @Nullable String uncounted,
+            @RequestParam(value = "uncounted", required = false) @Pattern(regexp = "missing|all|marked") @Nullable String uncounted,
             @RequestParam(value = "ask", required = false) @Nullable Boolean ask,
             @RequestParam(value = "stockSource", required = false)
                     @Pattern(regexp = "shelf|till|till_recounted") @Nullable String stockSource,
             @RequestParam(value = "dropAbsent", required = false) @Nullable Boolean dropAbsent,
             @RequestParam(value = "maxBranches", required = false) @Min(1) @Max(100_000) @Nullable Integer maxBranches,
+            @RequestBody Resource body,
             HttpServletRequest request)
-            throws IOException, HttpMediaTypeNotSupportedException {
+            throws HttpMediaTypeNotSupportedException {
         Store store = storeId == null ? null : access.editable(storeId);
         if (chainId != null) {
             access.requireChain(chainId);
@@ -191,18 +212,10 @@ class ImportsController {
         }
         boolean isDryRun = request.getRequestURI().endsWith("/import-trials");
         Map<String, String> fileAnswers = new TreeMap<>();
-        fileAnswers.compute("sheet", (_, _) -> sheet);
-        fileAnswers.compute("branch", (_, _) -> store == null ? null : branch);
-        fileAnswers.compute("priceColumn", (_, _) -> priceColumn);
-        fileAnswers.compute("nameColumn", (_, _) -> nameColumn);
-        fileAnswers.compute("discount", (_, _) -> discount);
-        fileAnswers.compute("visibilityColumn", (_, _) -> visibilityColumn);
-        fileAnswers.compute("soldBy", (_, _) -> soldBy);
-        fileAnswers.compute("addTax", (_, _) -> addTax);
-        fileAnswers.compute("uncounted", (_, _) -> uncounted);
-        // Empty without these parameters, so that a retry across an upgrade has the same hash.
-        String answered = fileAnswers.isEmpty() ? "" : fileAnswers.toString();
-        fileAnswers.compute("priceUnit", (_, _) -> priceUnit);
+        QUESTIONS.forEach(name -> fileAnswers.compute(name, (_, _) -> request.getParameter(name)));
+        if (store == null) {
+            fileAnswers.remove("branch");
+        }
         ImportOptions importOptions = new ImportOptions(
                 ReadOptions.in(city.country())
                         .declaring(contentType.getCharset())
@@ -213,8 +226,8 @@ class ImportsController {
                 store == null ? city.zone() : store.profile().zone(),
                 licences == null ? Map.of() : licencesByCategory(licences),
                 UnitChoices.parse(units, city.country())
-                        .orElseThrow(
-                                () -> malformed("units", "malformed", "Write each line like 100:100 g, or 0:500 g")),
+                        .orElseThrow(() ->
+                                new UnclearList("units", "malformed", "Write each line like 100:100 g, or 0:500 g")),
                 fileAnswers,
                 isDryRun && Objects.requireNonNullElse(ask, "auto".equals(columns)));
         ImportReview answers = new ImportReview(
@@ -225,49 +238,46 @@ class ImportsController {
         var mode = new ImportMode(
                 access.author(),
                 stockSource == null ? StockSource.UNSTATED : constant(StockSource.class, stockSource),
-                Boolean.TRUE.equals(dropAbsent));
+                Boolean.TRUE.equals(dropAbsent),
+                new FileQuestions(fileAnswers, importOptions.asks()));
         String parameters = (priceUnit == null ? "" : priceUnit)
                 + (countedAt == null ? "" : countedAt.toInstant())
                 + importOptions.options().choices()
                 + Objects.requireNonNullElse(licences, "")
                 + Objects.requireNonNullElse(units, "")
                 + Objects.requireNonNullElse(lineLicences, "")
-                + answered
+                + (fileAnswers.isEmpty() ? "" : fileAnswers)
                 + mode.parameters()
                 + (Boolean.TRUE.equals(review) || confirmedLines != null ? "review" + confirmedLines : "");
         boolean isNdjson = NDJSON.equalsTypeAndSubtype(contentType);
-        try (Upload upload = Upload.receive(request.getInputStream(), parameters)) {
-            if (store == null) {
-                var catalogue = new CatalogueRequest(
-                        isDryRun, currentCaller.get().keyScope(), key, upload.hash(), answers, mode);
-                return ResponseEntity.ok(IMPORTS.run(() -> catalogues.run(
-                        Objects.requireNonNull(chainId),
-                        new CatalogueImports.CatalogueUpload(upload.path(), importOptions, isNdjson),
-                        catalogue,
-                        isDryRun && maxBranches != null ? maxBranches : Integer.MAX_VALUE,
-                        LineProblems.language(language))));
+        Locale locale = LineProblems.language(language);
+        return lists.receive(body, IMPORTS, upload -> {
+            var file = new GoodsFile(upload.path(), importOptions, isNdjson, upload.progress());
+            var stated = new GoodsRequest(
+                    isDryRun, currentCaller.get().keyScope(), key, upload.hash(parameters), answers, mode);
+            int maxStores = isDryRun && maxBranches != null ? maxBranches : Integer.MAX_VALUE;
+            return store == null
+                    ? ResponseEntity.ok(
+                            catalogues.run(Objects.requireNonNull(chainId), file, stated, maxStores, locale))
+                    : response(run(store, file, stated), locale);
+        });
+    }
+
+    private ItemImport run(Store store, GoodsFile file, GoodsRequest request) throws IOException {
+        ImportMode mode = request.mode();
+        if (!request.isDryRun() && !file.isNdjson() && importItems.mayAsk(store.id(), mode)) {
+            try (ImportLines lines = open(store.id(), file)) {
+                importItems.raiseQuestions(store.id(), lines, mode);
             }
-            ItemImport ended = IMPORTS.run(() -> {
-                try (ImportLines lines = open(store.id(), upload, importOptions, isNdjson)) {
-                    return switch (importItems.begin(
-                            store.id(), isDryRun, currentCaller.get().keyScope(), key, upload.hash())) {
-                        case StartOutcome.Started(ItemImport started) ->
-                            read(store, started, lines, answers, mode, upload.hash());
-                        case StartOutcome.Repeated(ItemImport finished) -> finished;
-                        case StartOutcome.InProgress _ -> throw inProgress();
-                        case StartOutcome.KeyReused _ -> throw keyReused();
-                    };
-                }
-            });
-            if (!isDryRun) {
-                tillContacts.record(store.id(), mode.author(), mode.source());
-            }
-            return response(ended, LineProblems.language(language));
-        } catch (ImportLines.Malformed malformed) {
-            throw malformed(malformed.field(), malformed.code(), String.valueOf(malformed.getMessage()));
-        } catch (BodyTooLarge tooLarge) {
-            throw new ProblemException(Problem.bodyTooLarge(tooLarge.limitBytes()));
         }
+        ItemImport ended;
+        try (ImportLines lines = open(store.id(), file)) {
+            ended = importItems.run(store, lines, request, request.key());
+        }
+        if (!request.isDryRun()) {
+            tillContacts.record(store.id(), mode.author(), mode.source());
+        }
+        return ended;
     }
 
     private static Set<Long> lineNumbers(@Nullable String list) {
@@ -276,7 +286,7 @@ class ImportsController {
                     ? Set.of()
                     : Stream.of(list.split(",", -1)).map(Long::valueOf).collect(Collectors.toSet());
         } catch (NumberFormatException notANumber) {
-            throw malformed("confirmedLines", "malformed", "Write the line numbers like 3,17");
+            throw new UnclearList("confirmedLines", "malformed", "Write the line numbers like 3,17");
         }
     }
 
@@ -284,7 +294,7 @@ class ImportsController {
         Map<Long, Licence> licences = new HashMap<>();
         for (String pair : pairs == null ? List.<String>of() : List.of(pairs.split(",", -1))) {
             if (!pair.matches("[0-9]{1,9}:(alcohol|tobacco|medicine)")) {
-                throw malformed("lineLicences", "malformed", "Write the lines like 3:alcohol,17:medicine");
+                throw new UnclearList("lineLicences", "malformed", "Write the lines like 3:alcohol,17:medicine");
             }
             String[] parts = pair.split(":", 2);
             licences.put(Long.valueOf(parts[0]), constant(Licence.class, parts[1]));
@@ -310,51 +320,45 @@ class ImportsController {
                             && !parts[1].isBlank()
                             && each.name().equalsIgnoreCase(parts[0]))
                     .findAny()
-                    .orElseThrow(() -> malformed("licences", "malformed", "Write each line like alcohol:Hard Seltzer"));
+                    .orElseThrow(() ->
+                            new UnclearList("licences", "malformed", "Write each line like alcohol:Hard Seltzer"));
             licences.put(parts[1].strip(), licence);
         }
         return licences;
     }
 
-    private ImportLines open(UUID storeId, Upload upload, ImportOptions importOptions, boolean isNdjson)
-            throws IOException {
+    private ImportLines open(UUID storeId, GoodsFile file) throws IOException {
         long maxLines = importItems.maxLines(storeId);
-        if (upload.lines() > maxLines) {
-            throw shelvesFull(upload.lines(), maxLines);
+        long lines = file.countLines();
+        if (lines > maxLines) {
+            throw shelvesFull(lines, maxLines);
         }
-        if (isNdjson) {
-            return NdjsonLines.open(upload.path(), importOptions, json);
+        file.progress().expect(0);
+        if (file.isNdjson()) {
+            return NdjsonLines.open(file.path(), file.options(), json);
         }
         ItemTable table = ItemTable.open(
-                upload.path(),
+                file.path(),
                 ItemColumns.with(words.headings()),
-                importOptions,
-                sku -> items.find(storeId, sku).isPresent());
-        boolean asksForUnit = importOptions.asks() && table.hasQuestion("priceUnit");
-        if (!asksForUnit && importItems.areInOtherUnit(storeId, table.firstPrices())) {
+                file.options(),
+                sku -> items.find(storeId, sku).isPresent(),
+                file.progress());
+
+        if (importItems.areInOtherUnit(storeId, table.firstPrices())) {
             table.close();
             throw otherUnit();
         }
         return table;
     }
 
-    static ImportLines.Malformed otherUnit() {
-        return new ImportLines.Malformed(
+    static UnclearList otherUnit() {
+        return new UnclearList(
                 "price", "price_unit_unclear", "The store's current prices for these items differ by a factor of 100");
-    }
-
-    private ItemImport read(
-            Store store, ItemImport started, ImportLines lines, ImportReview review, ImportMode mode, String hash)
-            throws IOException {
-        return switch (importItems.read(store, started, lines, review, mode, hash)) {
-            case ReadOutcome.Finished(ItemImport finished) -> finished;
-            case ReadOutcome.Superseded _ -> throw inProgress();
-        };
     }
 
     /// Returns the import's result, or responds with 422 if no line was imported, because scripts check only the
     /// status.
-    private ResponseEntity<ItemImportJson> response(ItemImport ended, Locale language) {
+    private ResponseEntity<Object> response(ItemImport ended, Locale language) {
         URI place = URI.create("/v1/stores/" + ended.storeId() + "/imports/" + ended.id());
         if (ended.state() == ItemImports.State.FAILED) {
             List<FieldProblem> first = imports.errors(ended.id(), 0, PROBLEMS_SHOWN).stream()
@@ -371,16 +375,6 @@ class ImportsController {
                 Objects.requireNonNullElse(error.field(), "line"), error.code(), LineProblems.text(error, language));
     }
 
-    private static ProblemException malformed(String field, String code, String message) {
-        return new ProblemException(new Problem(
-                400,
-                "malformed_request",
-                "The request is not valid",
-                null,
-                List.of(new FieldProblem(field, code, message)),
-                null));
-    }
-
     private static ProblemException shelvesFull(long lines, long maxLines) {
         return new ProblemException(new Problem(
                 413,
@@ -389,15 +383,5 @@ class ImportsController {
                 String.format(Locale.ROOT, "The file has %,d lines; the store may have %,d items", lines, maxLines),
                 List.of(),
                 null));
-    }
-
-    static ProblemException inProgress() {
-        return new ProblemException(
-                Problem.conflict("idempotency_key_in_progress", "A request with this Idempotency-Key is in progress"));
-    }
-
-    static ProblemException keyReused() {
-        return new ProblemException(Problem.unprocessable(
-                "idempotency_key_reused", "The Idempotency-Key was used with a different request"));
     }
 }

@@ -2,12 +2,12 @@ package io.yike.store.importing.reading;
 
 import io.yike.store.importing.Catalogue;
 import io.yike.store.importing.ImportLines;
-import io.yike.store.importing.ImportLines.Malformed;
 import io.yike.store.importing.ImportReport;
 import io.yike.store.importing.ItemImports.LineError;
 import io.yike.store.registering.domain.BranchNames;
 import io.yike.store.registering.domain.Store;
 import io.yike.tables.lists.Hint;
+import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ final class BranchColumns implements Catalogue {
         this.file = file;
         this.first = first;
         if (file.options().options().columns().stream().anyMatch(Set.of("price", "onHand")::contains)) {
-            throw new Malformed("columns", "not_allowed", "Each branch has its own columns, so leave them on auto");
+            throw new UnclearList("columns", "not_allowed", "Each branch has its own columns, so leave them on auto");
         }
         BranchNames names = new BranchNames(file.stores());
         for (String branch : first.layout().branches().names()) {
@@ -108,7 +108,7 @@ final class BranchColumns implements Catalogue {
 
     @Override
     public Map<String, Long> detectedPrices() {
-        return file.options().asks() && first.hasQuestion("priceUnit") ? Map.of() : first.firstPrices();
+        return first.firstPrices();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.yike.store.registering.domain.BranchNames;
 import io.yike.store.registering.domain.Store;
 import io.yike.tables.Cells;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.UnclearList;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ final class BranchRows implements Catalogue {
         this.names = new BranchNames(stores);
         source.forEachRow(this::count);
         if (commonRows > MAX_COMMON_ROWS) {
-            throw new ImportLines.Malformed("body", "too_large", "More than 100,000 rows have no branch");
+            throw new UnclearList("body", "too_large", "More than 100,000 rows have no branch");
         }
         markSeveralPrices();
         // An unreadable row may belong to any store, but is no reason to touch one.
@@ -122,7 +123,7 @@ final class BranchRows implements Catalogue {
             fields.put(LineFields.DISCARDED_STOCK, "true");
         }
         keys(row).forEach(key -> commonByKey.put(key, common.size()));
-        common.add(new TableRow(row.line(), row.cells(), fields, row.flaw(), row.exact()).held());
+        common.add(row.with(fields).held());
     }
 
     /// An item with several prices for all stores suggests a column of branches that was not recognised.
@@ -146,7 +147,7 @@ final class BranchRows implements Catalogue {
             }
             Map<String, String> fields = new HashMap<>(row.fields());
             fields.put(LineFields.SEVERAL_PRICES, "true");
-            return new TableRow(row.line(), row.cells(), fields, row.flaw(), row.exact());
+            return row.with(fields);
         });
     }
 
@@ -281,7 +282,7 @@ final class BranchRows implements Catalogue {
         source.close();
     }
 
-    static Source table(ItemTable table, ImportOptions options) {
+    static Source table(ItemTable table) {
         return new Source() {
             @Override
             public void forEachRow(Consumer<TableRow> consumer) throws IOException {
@@ -300,7 +301,7 @@ final class BranchRows implements Catalogue {
 
             @Override
             public Map<String, Long> detectedPrices() {
-                return options.asks() && table.hasQuestion("priceUnit") ? Map.of() : table.firstPrices();
+                return table.firstPrices();
             }
 
             @Override

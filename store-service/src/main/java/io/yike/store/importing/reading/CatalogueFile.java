@@ -1,7 +1,7 @@
 package io.yike.store.importing.reading;
 
+import io.yike.kit.importjob.ImportProgress;
 import io.yike.store.importing.Catalogue;
-import io.yike.store.importing.ImportLines.Malformed;
 import io.yike.store.registering.domain.BranchNames;
 import io.yike.store.registering.domain.Store;
 import io.yike.tables.Columns;
@@ -11,6 +11,7 @@ import io.yike.tables.TableSample;
 import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.Hint;
 import io.yike.tables.lists.SheetContent;
+import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.WordFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,13 +46,13 @@ public record CatalogueFile(
 
     /// Opens a table.
     ///
-    /// @throws Malformed if the file is not a table of items, or leaves a question open
+    /// @throws UnclearList if the file is not a table of items, or leaves a question open
     public Catalogue openTable() throws IOException {
         ItemTable table = open(options);
         try {
             refuseColumnsOfBranches(table.layout());
             return table.layout().branches().names().isEmpty()
-                    ? new BranchRows(stores, BranchRows.table(table, options))
+                    ? new BranchRows(stores, BranchRows.table(table))
                     : new BranchColumns(this, table);
         } catch (IOException | RuntimeException failure) {
             table.close();
@@ -60,7 +61,7 @@ public record CatalogueFile(
     }
 
     /// A heading that is only a branch's number or name does not say whether the column has its stock or its prices.
-    private void refuseColumnsOfBranches(ListLayout layout) throws Malformed {
+    private void refuseColumnsOfBranches(GoodsLayout layout) {
         BranchNames names = new BranchNames(stores);
         List<String> assigned = options.options().columns();
         List<String> headings = layout.named().texts();
@@ -69,7 +70,7 @@ public record CatalogueFile(
             if (!isIgnored
                     && !layout.places().containsValue(place)
                     && names.find(headings.get(place)).isPresent()) {
-                throw new Malformed(
+                throw new UnclearList(
                         "body",
                         "branch_heading_unclear",
                         "The heading \"%1$s\" names only a branch. If the column has its stock, write \"Stock %1$s\""
@@ -79,38 +80,28 @@ public record CatalogueFile(
     }
 
     ItemTable open(ImportOptions terms) throws IOException {
-        return ItemTable.open(path, columns(BRANCH_HEADINGS), terms, isKnownSku, (file, asked) -> {
-            List<TableSample> samples = file.samples();
-            ColumnContent column = findBranchColumn(samples).orElse(null);
-            if (column == null) {
-                return new LayoutSearch(columns(List.of()), terms, asked).find(file, samples, isKnownSku, true);
-            }
-            // The columns are measured as in one store's file, in which an item has few rows.
-            String first = column.values().findFirst().orElse("");
-            List<TableSample> ofOneStore = samples.stream()
-                    .map(sample -> new TableSample(
-                            sample.sheet(), sample.name(), sample.headings(), ofBranch(sample.rows(), column, first)))
-                    .toList();
-            return new LayoutSearch(columns(List.of(column.heading())), terms, asked)
-                    .find(file, ofOneStore, isKnownSku, true);
-        });
+        LayoutSearch search = new LayoutSearch(columns(BRANCH_HEADINGS), terms, isKnownSku, this);
+        return ItemTable.open(terms.upload(path, new ImportProgress()), search, terms, isKnownSku);
     }
 
-    /// A file that is sorted by item has too few rows of one branch in its sample, and is measured whole.
-    private static List<TableRow> ofBranch(List<TableRow> rows, ColumnContent column, String branch) {
-        List<TableRow> own = rows.stream()
-                .filter(row -> column.cell(row).isEmpty() || column.cell(row).equals(branch))
+    /// Returns the rows of the first branch, so that the columns are measured as in one store's file. A file that is
+    /// sorted by item has too few of them in its sample, and is measured whole.
+    static TableSample ofOneStore(TableSample sample, ColumnContent branches) {
+        String first = branches.values().findFirst().orElse("");
+        List<TableRow> own = sample.rows().stream()
+                .filter(row ->
+                        branches.cell(row).isEmpty() || branches.cell(row).equals(first))
                 .toList();
-        return own.size() < 3 ? rows : own;
+        return own.size() < 3 ? sample : new TableSample(sample.sheet(), sample.name(), sample.headings(), own);
     }
 
-    private Columns columns(List<String> branchHeadings) {
+    Columns columns(List<String> branchHeadings) {
         return ItemColumns.with(ownHeadings, Map.of(BRANCH, branchHeadings));
     }
 
     /// Of a store's number and its name, the column that finds more stores is read. A usual heading counts even if it
     /// finds none, so that its rows are rejected instead of going to every store.
-    private Optional<ColumnContent> findBranchColumn(List<TableSample> samples) {
+    Optional<ColumnContent> findBranchColumn(List<TableSample> samples) {
         BranchNames names = new BranchNames(stores);
         Columns usual = new Columns(Map.of(BRANCH, BRANCH_HEADINGS));
         List<String> assigned = options.options().columns();

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides what each column of a shop's list is. The content decides, and a heading is a hint.
 ///
-/// A column with a known heading keeps its field unless its content contradicts it. Each [kind of list][ListKind] then
+/// A column with a known heading keeps its field unless its content contradicts it. Each [kind of list][KnownHeadings]
+/// then
 /// has its own order of steps, and each step gives a field the free column that fits it best. The price is never
 /// guessed: if several columns could hold it, all are returned. `KnownLayoutsTest` has the layouts that the steps and
 /// their thresholds must keep reading.
@@ -58,7 +59,7 @@ final class ColumnRule {
     /// Assigns the columns.
     ///
     /// @param chosenName the column that the store has chosen among [Assignment#names]; null for the likeliest
-    static Assignment assign(SheetContent sheet, ListKind kind, @Nullable ColumnContent chosenName) {
+    static Assignment assign(SheetContent sheet, KnownHeadings kind, @Nullable ColumnContent chosenName) {
         ColumnRule rule = new ColumnRule(sheet, chosenName);
         switch (kind) {
             case API -> rule.price.takeNamed();

@@ -15,6 +15,7 @@ import io.yike.tables.Figure;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.FileQuestions;
+import io.yike.tables.lists.FileQuestions.Unanswered;
 import io.yike.tables.lists.Hint;
 import io.yike.tables.lists.ImportQuestion.Option;
 import java.io.IOException;
@@ -87,8 +88,8 @@ record Discount(ColumnContent column, Kind kind, @Nullable ColumnContent kinds, 
             return null;
         }
         options.addFirst(new Option(NONE, price.heading(), sheet.examples().show(firstRows, price::cell)));
-        String chosen = questions.choose("discount", options);
-        questions.requireAnswer("price", "discount_unclear", "The file has discounts");
+        String chosen = questions.ask(
+                "discount", new Unanswered("price", "discount_unclear", "The file has discounts"), options);
         return readings.stream()
                 .filter(reading -> reading.value().equals(chosen))
                 .findFirst()

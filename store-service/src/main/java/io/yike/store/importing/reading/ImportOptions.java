@@ -1,8 +1,12 @@
 package io.yike.store.importing.reading;
 
+import io.yike.kit.importjob.ImportProgress;
+import io.yike.kit.wire.WireValues;
 import io.yike.store.registering.domain.Licence;
 import io.yike.tables.MoneyUnit;
 import io.yike.tables.ReadOptions;
+import io.yike.tables.lists.Upload;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
@@ -37,6 +41,12 @@ public record ImportOptions(
         return new ImportOptions(options, unit, currency, countedAt, zone, licences, units, answers, asks);
     }
 
+    Upload upload(Path path, ImportProgress progress) {
+        Map<String, String> all = new HashMap<>(answers);
+        all.compute("priceUnit", (_, _) -> priceUnit == null ? null : WireValues.wireValue(priceUnit));
+        return new Upload(path, options, all, asks, "", progress);
+    }
+
     ImportOptions withAnswer(String parameter, String answer) {
         Map<String, String> all = new HashMap<>(answers);
         all.put(parameter, answer);
@@ -45,7 +55,7 @@ public record ImportOptions(
 
     /// Whether goods without a stock figure, and those that the till does not track, are sold without a count.
     boolean allowsUncounted() {
-        return answers.containsKey("uncounted");
+        return ignoresStock() || "missing".equals(answers.get("uncounted"));
     }
 
     boolean ignoresStock() {

@@ -2,7 +2,6 @@ package io.yike.store.importing.reading;
 
 import io.yike.payments.Money;
 import io.yike.store.importing.ImportLines.Line;
-import io.yike.store.importing.ImportLines.Malformed;
 import io.yike.store.importing.ItemImports.LineError;
 import io.yike.store.importing.ItemNumbers;
 import io.yike.store.inventory.ItemSetting;
@@ -15,7 +14,7 @@ import io.yike.tables.Heading;
 import io.yike.tables.RowFlaw;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
-import io.yike.tables.lists.TotalRows;
+import io.yike.tables.lists.UnclearList;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Judges the rows of a table of items: which are no items, and which line each of the others gives. The rows must come
@@ -35,7 +33,7 @@ final class ItemRows {
     private static final Pattern GROUPED = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
 
     private final Table table;
-    private final ListLayout layout;
+    private final GoodsLayout layout;
     private final ImportOptions terms;
     private final TillRows tillRows;
     private final boolean readsStatus;
@@ -54,12 +52,11 @@ final class ItemRows {
 
     ItemRows(
             Table table,
-            ListLayout layout,
+            GoodsLayout layout,
             ImportOptions terms,
             TillRows tillRows,
             boolean readsStatus,
-            Predicate<String> isKnownSku)
-            throws Malformed {
+            Predicate<String> isKnownSku) {
         Heading heading = table.heading();
         this.table = table;
         this.layout = layout;
@@ -82,25 +79,26 @@ final class ItemRows {
     }
 
     /// Returns a reader that has seen no row.
-    ItemRows restarted() throws Malformed {
+    ItemRows restarted() {
         return new ItemRows(table, layout, terms, tillRows.restarted(table.heading()), readsStatus, isKnownSku);
     }
 
     /// Returns the grams of the measure that the price or stock heading names. It applies to rows without a unit.
-    private static @Nullable Integer headingUnit(Heading heading) throws Malformed {
+    private static @Nullable Integer headingUnit(Heading heading) {
         Integer ofPrice = Units.inHeading(heading.text(ItemColumns.priceField(heading)));
         Integer ofStock = heading.has("onHand") ? Units.inHeading(heading.text("onHand")) : null;
         if (ofPrice != null && ofStock != null && !ofPrice.equals(ofStock)) {
-            throw new Malformed("onHand", "units_differ", "The price and the stock must be in the same unit");
+            throw new UnclearList("onHand", "units_differ", "The price and the stock must be in the same unit");
         }
         return ofPrice == null ? ofStock : ofPrice;
     }
 
     /// Returns why the row is no item; null if it is one.
     @Nullable String skipReason(TableRow row) {
-        String reason = layout.skipReason(row);
-        boolean isNote = reason == null && row.flaw() == null && (isTotal(row) || tillRows.isNoItem(row.fields()));
-        return isNote ? "note" : reason;
+        if (layout.isOfOtherBranch(row)) {
+            return "other_branch";
+        }
+        return row.flaw() == null && tillRows.isNoItem(row.fields()) ? "note" : null;
     }
 
     Line read(TableRow row) {
@@ -161,17 +159,6 @@ final class ItemRows {
                         && fields.remove(error.field()) != null
                 ? parse(row, fields)
                 : line;
-    }
-
-    /// Whether the row sums up the table. An item that is called "Total" has a code besides that word.
-    private boolean isTotal(TableRow row) {
-        String first =
-                row.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
-        return TotalRows.isLabel(first)
-                && Stream.of("sku", "barcode", "name")
-                        .allMatch(
-                                field -> row.fields().getOrDefault(field, first).equals(first))
-                && !isKnownSku.test(first);
     }
 
     /// Whether a new SKU such as `10.001` may be the number 10001 with a thousands separator.

@@ -12,8 +12,7 @@ import io.yike.tables.TableRow;
 import io.yike.tables.TableSample;
 import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.ExampleRows;
-import io.yike.tables.lists.ImportQuestion.Example;
-import io.yike.tables.lists.SheetChoice;
+import io.yike.tables.lists.ListedSheet;
 import io.yike.tables.lists.SheetContent;
 import java.util.HashMap;
 import java.util.List;
@@ -30,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// The sample of a sheet, as [ColumnRule] reads it.
 ///
 /// @param isUpdate whether it updates items that the store has, so that it needs no name and no price
-record ListSheet(SheetContent content, boolean isUpdate, ColumnRule.Assignment assignment)
-        implements SheetChoice.Candidate {
+record ListSheet(SheetContent content, boolean isUpdate, ColumnRule.Assignment assignment) {
 
     // The ranks of a sheet, by what shows that it lists goods.
     private static final int BY_HEADINGS = 3;
@@ -48,7 +46,7 @@ record ListSheet(SheetContent content, boolean isUpdate, ColumnRule.Assignment a
         SheetContent content = ItemColumns.areOfTheApi(named)
                 ? SheetContent.ofAllRows(sample, named, mark)
                 : SheetContent.of(sample, named, mark);
-        return of(content, ListKind.isUpdate(content, isKnownSku), null);
+        return of(content, KnownHeadings.isUpdate(content, isKnownSku), null);
     }
 
     /// Assigns the columns.
@@ -56,7 +54,7 @@ record ListSheet(SheetContent content, boolean isUpdate, ColumnRule.Assignment a
     /// @param chosenName the column that the store has chosen as the name; null for the likeliest
     static ListSheet of(SheetContent content, boolean isUpdate, @Nullable ColumnContent chosenName) {
         return new ListSheet(
-                content, isUpdate, ColumnRule.assign(content, ListKind.of(content.named(), isUpdate), chosenName));
+                content, isUpdate, ColumnRule.assign(content, KnownHeadings.of(content.named(), isUpdate), chosenName));
     }
 
     Heading named() {
@@ -75,8 +73,7 @@ record ListSheet(SheetContent content, boolean isUpdate, ColumnRule.Assignment a
         return assignment.fields().get(field);
     }
 
-    @Override
-    public int rank() {
+    private int rank() {
         if (rows().isEmpty()) {
             return 0;
         }
@@ -95,10 +92,11 @@ record ListSheet(SheetContent content, boolean isUpdate, ColumnRule.Assignment a
         return listsGoods ? BY_WORDS_AND_NUMBERS : 0;
     }
 
-    @Override
-    public List<Example> preview() {
+    /// Returns what the choice among several sheets needs.
+    ListedSheet listed() {
         List<ColumnContent> price = assignment.prices().stream().limit(1).toList();
-        return examples().show(examples().revealing(price), row -> figures(price, row));
+        return new ListedSheet(
+                content, Map.of(), rank(), examples().show(examples().revealing(price), row -> figures(price, row)));
     }
 
     /// Returns a row's prices and stock as text to show.

@@ -8,6 +8,7 @@ import io.yike.tables.RowFlaw;
 import io.yike.tables.TableRow;
 import io.yike.tables.TextFile;
 import io.yike.tables.UnreadableTable;
+import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
@@ -42,12 +43,12 @@ public final class NdjsonLines implements ImportLines {
 
     /// Opens the file.
     ///
-    /// @throws Malformed if it is not a text file
+    /// @throws UnclearList if it is not a text file
     public static NdjsonLines open(Path file, ImportOptions importOptions, JsonMapper json) throws IOException {
         try {
             return new NdjsonLines(TextFile.open(file, importOptions.options()), json, importOptions);
         } catch (UnreadableTable noText) {
-            throw new Malformed("body", "malformed", "The body is not UTF-8");
+            throw new UnclearList("body", "malformed", "The body is not UTF-8");
         }
     }
 

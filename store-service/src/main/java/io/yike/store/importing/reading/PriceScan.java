@@ -1,15 +1,17 @@
 package io.yike.store.importing.reading;
 
-import io.yike.store.importing.ImportLines.Malformed;
 import io.yike.tables.CurrencySigns;
 import io.yike.tables.Figure;
 import io.yike.tables.Heading;
 import io.yike.tables.MoneyUnit;
 import io.yike.tables.Table;
 import io.yike.tables.TableRow;
-import io.yike.tables.lists.FileQuestions;
+import io.yike.tables.lists.FileQuestions.Unanswered;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
+import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.ListRows;
+import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -24,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 record PriceScan(@Nullable MoneyUnit unit, Map<String, Long> first) {
 
     private static final int FIRST_PRICES = 1_000;
+    private static final Unanswered UNCLEAR =
+            new Unanswered("price", "price_unit_unclear", "The prices could be in major or in minor units");
 
     /// Takes the unit from the header or the request, or else reads all prices.
-    static PriceScan of(Table table, ListLayout layout, ImportOptions terms, FileQuestions questions)
-            throws IOException {
+    static PriceScan of(ListFile file, GoodsLayout layout, ImportOptions terms) throws IOException {
+        Table table = file.table();
         Heading heading = table.heading();
         String price = ItemColumns.priceField(heading);
         if (!heading.has(price)) {
@@ -35,7 +39,7 @@ record PriceScan(@Nullable MoneyUnit unit, Map<String, Long> first) {
         }
         Optional<String> sign = CurrencySigns.inHeading(heading.text(price));
         if (sign.isPresent() && !CurrencySigns.allows(sign.get(), terms.currency())) {
-            throw new Malformed(
+            throw new UnclearList(
                     "price", "currency_not_supported", "The header names a currency other than " + terms.currency());
         }
         if (terms.currencyDigits() == 0 || price.equals(ItemColumns.PRICE_IN_MAJOR)) {
@@ -47,19 +51,18 @@ record PriceScan(@Nullable MoneyUnit unit, Map<String, Long> first) {
         List<Option> options =
                 List.of(option("major", 0, layout, table), option("minor", terms.currencyDigits(), layout, table));
         if (terms.priceUnit() != null) {
-            questions.offer("priceUnit", options);
+            file.questions().ask("priceUnit", UNCLEAR, options);
             return new PriceScan(terms.priceUnit(), Map.of());
         }
         if (sign.isPresent() || Till.of(heading).isKnown()) {
             return new PriceScan(MoneyUnit.MAJOR, Map.of());
         }
         Map<String, Figure> first = new HashMap<>();
-        MoneyUnit unit = census(table, price, first)
+        MoneyUnit unit = census(file, price, first)
                 .detect(ItemColumns.areOfOwnExport(heading) ? MoneyUnit.MINOR : null)
                 .orElse(null);
         if (unit == null) {
-            questions.offer("priceUnit", options);
-            questions.requireAnswer("price", "price_unit_unclear", "The prices could be in major or in minor units");
+            file.questions().ask("priceUnit", UNCLEAR, options);
             return new PriceScan(MoneyUnit.MAJOR, Map.of());
         }
         int digits = unit == MoneyUnit.MAJOR ? terms.currencyDigits() : 0;
@@ -69,20 +72,23 @@ record PriceScan(@Nullable MoneyUnit unit, Map<String, Long> first) {
         return new PriceScan(unit, minor);
     }
 
-    private static MoneyUnit.Census census(Table table, String price, Map<String, Figure> first) throws IOException {
+    private static MoneyUnit.Census census(ListFile file, String price, Map<String, Figure> first) throws IOException {
         MoneyUnit.Census census = new MoneyUnit.Census();
-        for (@Nullable TableRow row = table.next(); row != null; row = table.next()) {
-            Optional<Figure> figure =
-                    Figure.read(Figure.withoutUnit(row.fields().getOrDefault(price, "")), table.decimalMark());
-            figure.ifPresent(census::add);
-            if (figure.isPresent() && first.size() < FIRST_PRICES) {
-                first.put(row.fields().getOrDefault("sku", row.fields().getOrDefault("barcode", "")), figure.get());
+        try (ListRows rows = file.readAgain()) {
+            for (TableRow row = rows.next(); row != null; row = rows.next()) {
+                Optional<Figure> figure = Figure.read(
+                        Figure.withoutUnit(row.fields().getOrDefault(price, "")),
+                        file.table().decimalMark());
+                figure.ifPresent(census::add);
+                if (figure.isPresent() && first.size() < FIRST_PRICES) {
+                    first.put(row.fields().getOrDefault("sku", row.fields().getOrDefault("barcode", "")), figure.get());
+                }
             }
         }
         return census;
     }
 
-    private static Option option(String unit, int digits, ListLayout layout, Table table) {
+    private static Option option(String unit, int digits, GoodsLayout layout, Table table) {
         return new Option(
                 unit,
                 "",

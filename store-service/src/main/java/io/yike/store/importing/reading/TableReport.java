@@ -14,7 +14,7 @@ import io.yike.tables.Table;
 import io.yike.tables.TableReading;
 import io.yike.tables.TableReading.Column;
 import io.yike.tables.TableRow;
-import io.yike.tables.lists.ImportQuestion;
+import io.yike.tables.lists.ListFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,27 +32,26 @@ final class TableReport {
     private static final int MAX_UNIT_READINGS = 100;
 
     private final Table table;
-    private final ListLayout layout;
+    private final GoodsLayout layout;
     private final ImportOptions terms;
-    private final List<ImportQuestion> questions;
+    private final ListFile file;
     private final boolean readsStatus;
     private final String priceColumn;
 
     /// The number of rows for each reading of a unit.
     private final Map<UnitReading, Long> units = new LinkedHashMap<>();
 
-    TableReport(
-            Table table, ListLayout layout, ImportOptions terms, List<ImportQuestion> questions, boolean readsStatus) {
-        this.table = table;
+    TableReport(ListFile file, GoodsLayout layout, ImportOptions terms, boolean readsStatus) {
+        this.table = file.table();
         this.layout = layout;
         this.terms = terms;
-        this.questions = questions;
+        this.file = file;
         this.readsStatus = readsStatus;
         this.priceColumn = ItemColumns.priceField(table.heading());
     }
 
     void recordUsed(TableRow row, ItemSetting setting) {
-        table.log().used(row, () -> sample(setting));
+        file.used(row, () -> sample(setting));
         countUnit(row, setting.statement());
     }
 
@@ -68,10 +67,6 @@ final class TableReport {
         if (units.size() < MAX_UNIT_READINGS || units.containsKey(reading)) {
             units.merge(reading, 1L, Long::sum);
         }
-    }
-
-    boolean hasQuestion(String parameter) {
-        return questions.stream().anyMatch(question -> question.parameter().equals(parameter));
     }
 
     ImportReport build() {
@@ -95,7 +90,7 @@ final class TableReport {
                 units.entrySet().stream()
                         .map(each -> each.getKey().withRows(each.getValue()))
                         .toList(),
-                questions);
+                file.questions().list());
     }
 
     /// Returns how the table was interpreted. Every price column is reported as the field `price`, whichever unit
@@ -107,7 +102,9 @@ final class TableReport {
                                 Stream.concat(
                                         reading.fields().stream().filter(CatalogueFile.BRANCH::equals),
                                         ItemColumns.FIELDS.stream()),
-                                ItemColumns.TILL_FIELDS.stream().filter(this::isOffered))
+                                Stream.concat(
+                                        ItemColumns.TILL_FIELDS.stream().filter(this::isOffered),
+                                        Stream.of(ListFile.ROW_CHOICE)))
                         .toList(),
                 reading.columns().stream()
                         .map(column -> new Column(column.heading(), shownField(column.field()), column.example()))

@@ -12,6 +12,7 @@ import static io.yike.store.importing.reading.ItemHints.VISIBLE;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.FileQuestions;
+import io.yike.tables.lists.FileQuestions.Unanswered;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.YesOrNo;
 import java.io.IOException;
@@ -55,8 +56,11 @@ record Visibility(ColumnContent column) {
         if (options.size() == 1 && (answer == null || answer.equals(NONE))) {
             return null;
         }
-        int place = Integer.parseInt(questions.choose("visibilityColumn", options)) - 1;
-        questions.requireAnswer("onSale", "visibility_unclear", "The file hides some goods");
+        int place = Integer.parseInt(questions.ask(
+                        "visibilityColumn",
+                        new Unanswered("onSale", "visibility_unclear", "The file hides some goods"),
+                        options))
+                - 1;
         return sheet.content().column(place).map(Visibility::new).orElse(null);
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A partial update of an item's description. A null field keeps its current value.
@@ -96,6 +97,30 @@ public record DescriptionUpdate(
                 unitGrams,
                 presentation,
                 taxRate);
+    }
+
+    /// Returns an update that leaves these fields unchanged. The size is part of the field `name`.
+    public DescriptionUpdate without(Set<String> fields) {
+        return new DescriptionUpdate(
+                fields.contains("name") ? null : name,
+                price,
+                capability,
+                licence,
+                fields.contains("category") ? null : category,
+                fields.contains("picture") ? null : picture,
+                barcode,
+                fields.contains("grams") ? null : grams,
+                fields.contains("millilitres") ? null : millilitres,
+                fields.contains("cold") ? null : cold,
+                barcodes,
+                unitGrams,
+                new Presentation(
+                        fields.contains("secondName") ? null : presentation.secondName(),
+                        fields.contains("name") ? null : presentation.size(),
+                        fields.contains("keywords") ? null : presentation.keywords(),
+                        fields.contains("details") ? null : presentation.details(),
+                        fields.contains("secondDetails") ? null : presentation.secondDetails()),
+                fields.contains("taxRate") ? null : taxRate);
     }
 
     /// Whether the description has the licence and capability that this update states.

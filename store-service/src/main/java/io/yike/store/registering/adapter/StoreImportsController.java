@@ -2,12 +2,10 @@ package io.yike.store.registering.adapter;
 
 import io.yike.contracts.store.api.StoreImportsApi;
 import io.yike.contracts.store.model.ImportErrorJson;
-import io.yike.contracts.store.model.ImportQuestionJson;
 import io.yike.contracts.store.model.ImportedStoreJson;
 import io.yike.contracts.store.model.ItemFileReadingJson;
 import io.yike.contracts.store.model.StoreImportJson;
 import io.yike.facts.CityFacts;
-import io.yike.kit.compute.LongComputation;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
@@ -22,29 +20,27 @@ import io.yike.store.registering.ImportStores.RowEffect;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.domain.Profile;
 import io.yike.store.wire.Wire;
-import io.yike.tables.ReadOptions;
-import io.yike.tables.RowLog;
 import io.yike.tables.TableRow;
 import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.FileQuestions;
-import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
 import io.yike.tables.lists.ListImports;
-import io.yike.tables.lists.ListReader;
-import io.yike.tables.lists.ListReader.Upload;
 import io.yike.tables.lists.UnclearList;
 import io.yike.tables.lists.UnusableRow;
-import io.yike.travel.Datum;
+import io.yike.tables.places.Area;
+import io.yike.tables.places.ListedPlaces;
+import io.yike.tables.places.ListedPlaces.Surroundings;
+import io.yike.tables.wire.TableReadings;
 import jakarta.validation.Validator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
@@ -55,7 +51,6 @@ import tools.jackson.databind.json.JsonMapper;
 @RestController
 class StoreImportsController implements StoreImportsApi {
 
-    private static final LongComputation IMPORTS = new LongComputation("store-import");
     private static final Pattern NDJSON = Pattern.compile("\\s*\\{");
     private static final int PROBLEMS_SHOWN = 20;
 
@@ -104,69 +99,62 @@ class StoreImportsController implements StoreImportsApi {
             Integer radiusMetres,
             Boolean chainOnly,
             @Nullable String existing,
-            @Nullable String rows) {
+            @Nullable String rows,
+            @Nullable String coordinates,
+            @Nullable String partial) {
         access.requireChain(chainId);
         OpeningHours usualHours = hours == null
                 ? null
                 : ListedHours.read(hours).orElseThrow(() -> malformed("hours", "hours_unclear", "Write 07:00-23:00"));
-        Map<String, String> answers =
-                Upload.answers("sheet", sheet, "datum", datum, "existing", existing, "rows", rows);
-        ReadOptions options = ReadOptions.in(city.country()).choosing(columns, decimalMark, encoding);
         Editor editor = access.editor(chainId);
         var profiles = new ListedProfiles(
                 chainId, editor instanceof Editor.Operator, settings.closesOnHolidaysIn(city), validator, photos, json);
-        var report = new StoreImportJson(0, 0, 0, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+
         String list = "stores " + chainId;
-        IMPORTS.run(() -> ListImports.explaining(() -> {
+        return lists.receive(body, upload -> {
             MemoryBudget.hold(TEXT_BYTES_PER_BYTE * body.contentLength());
             String text = new String(body.getContentAsByteArray(), StandardCharsets.UTF_8).replace("\uFEFF", "");
             if (NDJSON.matcher(text).lookingAt()) {
-                EarlierImports earlier = lists.earlier(list, new FileQuestions(answers, trial));
+                EarlierImports earlier = lists.earlier(list, new FileQuestions(upload.answers(), trial))
+                        .loadAll();
                 List<String> lines = text.lines().limit(StoreTable.MAX_ROWS + 1).toList();
-                return readLines(lines, importStores.begin(chainId, editor, trial, earlier), profiles, report);
+                return respond(readLines(lines, importStores.begin(chainId, editor, trial, earlier), profiles), trial);
             }
-            return ListReader.read(
-                    StoreTable.KIND, new Upload(body.getFilePath(), options, answers, trial, ""), file -> {
-                        file.require("No column has the stores' numbers", "storeNumber");
-                        var table = new StoreTable(
-                                city, file.table(), chooseDatum(file), usualHours, radiusMetres, chainOnly);
-                        EarlierImports earlier = lists.earlier(list, file.questions());
-                        ImportStores.Run run = importStores.begin(chainId, editor, trial, earlier);
-                        if (!trial && run.mayAsk()) {
-                            raiseQuestions(file, table, importStores.begin(chainId, editor, true, earlier), profiles);
-                        }
-                        return readRows(file, table, run, profiles, report)
-                                .questions(List.of(
-                                        json.convertValue(file.questions().list(), ImportQuestionJson[].class)));
-                    });
-        }));
-        if (!trial && report.getStores().isEmpty()) {
+            try (ListFile file = ListFile.open(StoreTable.KIND, upload)) {
+                file.require("No column has the stores' numbers", "storeNumber");
+                var table = new StoreTable(city, file.table(), places(file), usualHours, radiusMetres, chainOnly);
+                EarlierImports earlier = lists.earlier(list, file.questions()).loadAll();
+                ImportStores.Run run = importStores.begin(chainId, editor, trial, earlier);
+                if (!trial && run.mayAsk()) {
+                    raiseQuestions(file, table, importStores.begin(chainId, editor, true, earlier), profiles);
+                }
+                return respond(readRows(file, table, run, profiles), trial);
+            }
+        });
+    }
+
+    /// A store that lies further out than other places may still deliver into the city.
+    private ListedPlaces places(ListFile file) {
+        Surroundings around = Surroundings.of(city);
+        Area known = around.knownArea();
+        return new ListedPlaces(file, around.within(known == null ? Area.EARTH : known.widened()));
+    }
+
+    private static StoreImportJson emptyReport() {
+        return new StoreImportJson(0, 0, 0, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+
+    private static ResponseEntity<StoreImportJson> respond(StoreImportJson report, boolean isDryRun) {
+        if (!isDryRun && report.getStores().isEmpty()) {
             throw nothingImported(report.getErrors());
         }
         return ResponseEntity.ok(report);
     }
 
-    /// Nothing in a file shows its datum, and a wrong one moves every store by some hundred metres.
-    private Datum chooseDatum(ListFile list) throws UnclearList {
-        FileQuestions questions = list.questions();
-        boolean hasPlaces = Stream.of("latitude", "place").anyMatch(list.table().heading()::has);
-        if (!hasPlaces || (city.datum().equals("wgs84") && questions.answer("datum") == null)) {
-            return Datum.WGS84;
-        }
-        String answer = questions.ask(
-                "datum",
-                "The datum of the coordinates is unclear",
-                Stream.of(city.datum(), "gcj02", "bd09", "wgs84")
-                        .distinct()
-                        .map(name -> new Option(name, "", List.of()))
-                        .toList());
-        return Wire.datum(answer);
-    }
-
-    private static StoreImportJson readLines(
-            List<String> lines, ImportStores.Run run, ListedProfiles profiles, StoreImportJson report) {
+    private static StoreImportJson readLines(List<String> lines, ImportStores.Run run, ListedProfiles profiles) {
+        StoreImportJson report = emptyReport();
         if (lines.size() > StoreTable.MAX_ROWS) {
-            throw malformed("body", "too_large", "The file has more than 5,000 rows");
+            throw UnclearList.tooLarge(StoreTable.MAX_ROWS, "rows");
         }
         for (int i = 0; i < lines.size(); i++) {
             try {
@@ -192,20 +180,20 @@ class StoreImportsController implements StoreImportsApi {
         }
     }
 
-    private StoreImportJson readRows(
-            ListFile list, StoreTable table, ImportStores.Run run, ListedProfiles profiles, StoreImportJson report) {
-        RowLog log = list.table().log();
+    private StoreImportJson readRows(ListFile list, StoreTable table, ImportStores.Run run, ListedProfiles profiles) {
+        StoreImportJson report = emptyReport();
         for (TableRow row : list.rows()) {
             try {
                 Imported imported = run.apply(profiles.ofTable(table, row));
                 add(report, row.line(), imported);
-                log.used(row, () -> preview(imported.profile()));
+                list.used(row, () -> preview(imported.profile()));
             } catch (UnusableRow unusable) {
                 reject(report, row.line(), unusable);
-                log.skipped(row, unusable.reason());
+                list.skip(row, unusable.reason());
             }
         }
-        return report.reading(json.convertValue(list.table().reading(), ItemFileReadingJson.class));
+        return report.reading(json.convertValue(list.table().reading(), ItemFileReadingJson.class))
+                .questions(TableReadings.json(list.questions().list()));
     }
 
     private static void add(StoreImportJson report, long line, Imported imported) {
@@ -235,6 +223,10 @@ class StoreImportsController implements StoreImportsApi {
         Map<String, String> values = new HashMap<>(Map.of("name", profile.name(), "address", profile.address()));
         values.compute("storeNumber", (_, _) -> profile.reference());
         values.compute("phone", (_, _) -> profile.phone());
+        values.put(
+                "latitude", String.format(Locale.ROOT, "%.5f", profile.point().latitude()));
+        values.put(
+                "longitude", String.format(Locale.ROOT, "%.5f", profile.point().longitude()));
         values.put("hours", ListedHours.text(profile.hours()));
         return values;
     }

@@ -22,9 +22,8 @@ import io.yike.tables.lists.PersonCells;
 import io.yike.tables.lists.UnusableRow;
 import io.yike.tables.lists.WordFile;
 import io.yike.tables.lists.YesOrNo;
-import io.yike.travel.Datum;
+import io.yike.tables.places.ListedPlaces;
 import java.math.BigDecimal;
-import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,8 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +39,12 @@ import org.jspecify.annotations.Nullable;
 /// @param hours for a new store whose row has none; null rejects such a row
 /// @param radiusMetres for a new store whose row has none, like `chainOnly`
 record StoreTable(
-        CityFacts city, Table table, Datum datum, @Nullable OpeningHours hours, int radiusMetres, boolean chainOnly) {
+        CityFacts city,
+        Table table,
+        ListedPlaces places,
+        @Nullable OpeningHours hours,
+        int radiusMetres,
+        boolean chainOnly) {
 
     static final int MAX_ROWS = 5_000;
 
@@ -73,14 +75,10 @@ record StoreTable(
 
     private static final double MOST = 0.5;
 
-    /// A store this far outside the city's bounds, about 30 km, may still deliver into it.
-    private static final double MARGIN_DEGREES = 0.3;
-
     /// No delivery area is this small in metres, so a smaller radius is in kilometres.
     private static final int SMALLEST_RADIUS = 50;
 
     private static final double METRES_PER_MILE = 1609.344;
-    private static final Pattern DEGREES = Pattern.compile("(-?[0-9]{1,3}(?:[.,][0-9]{1,20})?) ?°? ?([NSEW]?)");
     private static final Map<String, Licence> LICENCES = Map.of(
             "foodLicence", Licence.FOOD,
             "alcoholLicence", Licence.ALCOHOL,
@@ -172,7 +170,7 @@ record StoreTable(
         return new StoreProfileJson()
                 .name(cell(row, "name").orElseThrow(() -> missing("name")))
                 .address(cell(row, "address").orElseThrow(() -> missing("address")))
-                .point(point(row).orElseThrow(() -> pointInvalid()))
+                .point(point(row).orElseThrow(() -> placeUnusable(row)))
                 .timeZone(city.zone().getId())
                 .hours(ProfileWire.hours(
                                 hours(row).or(() -> Optional.ofNullable(hours)).orElseThrow(() -> missing("hours")))
@@ -223,56 +221,16 @@ record StoreTable(
         return new ReachJson().radiusMetres((int) Math.round(metres));
     }
 
-    /// Reads the coordinates in either order, because Chinese maps copy the longitude first.
+    /// Returns empty if the row states no place.
     private Optional<GeoPointJson> point(TableRow row) {
-        List<String> cells = Stream.of("latitude", "longitude")
-                .flatMap(field -> cell(row, field).stream())
-                .toList();
-        List<String> parts = cells.isEmpty()
-                ? cell(row, "place")
-                        .map(both -> List.of(both.split(" *[;；，] *|,? +|,", -1)))
-                        .orElse(cells)
-                : cells;
-        if (parts.isEmpty()) {
+        if (Stream.of("latitude", "longitude", "place")
+                .allMatch(field -> cell(row, field).isEmpty())) {
             return Optional.empty();
         }
-        double first = degrees(parts.getFirst());
-        double second = degrees(parts.getLast());
-        if (parts.size() != 2 || (first == 0 && second == 0)) {
-            throw pointInvalid();
-        }
-        if (!isNearCity(first, second) && !isNearCity(second, first)) {
-            throw new UnusableRow("point", "place_outside_city", "The place is outside the city");
-        }
-        return Optional.of(
-                Wire.point(isNearCity(first, second) ? datum.toWgs84(first, second) : datum.toWgs84(second, first)));
+        return Optional.of(Wire.point(places.find(row).orElseThrow(() -> placeUnusable(row))));
     }
 
-    private static double degrees(String cell) {
-        Matcher degrees =
-                DEGREES.matcher(Normalizer.normalize(cell, Normalizer.Form.NFKC).replace('−', '-'));
-        if (!degrees.matches()) {
-            throw pointInvalid();
-        }
-        double value =
-                Double.parseDouble(Objects.requireNonNull(degrees.group(1)).replace(',', '.'));
-        return "S".equals(degrees.group(2)) || "W".equals(degrees.group(2)) ? -Math.abs(value) : value;
-    }
-
-    private static UnusableRow pointInvalid() {
-        return new UnusableRow("point", "place_missing", "Write latitude and longitude in decimal degrees");
-    }
-
-    private boolean isNearCity(double latitude, double longitude) {
-        return Math.abs(latitude) <= 90
-                && Math.abs(longitude) <= 180
-                && city.bounds()
-                        .map(bounds -> new CityFacts.Bounds(
-                                        bounds.south() - MARGIN_DEGREES,
-                                        bounds.west() - MARGIN_DEGREES,
-                                        bounds.north() + MARGIN_DEGREES,
-                                        bounds.east() + MARGIN_DEGREES)
-                                .contains(latitude, longitude))
-                        .orElse(true);
+    private UnusableRow placeUnusable(TableRow row) {
+        return new UnusableRow("point", places.reasonFor(row), "Write the coordinates of a place in the city");
     }
 }

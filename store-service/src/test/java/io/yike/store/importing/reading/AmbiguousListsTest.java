@@ -132,7 +132,7 @@ class AmbiguousListsTest {
     }
 
     @Test
-    void asksAtMostFiveQuestions() throws IOException {
+    void leavesNoQuestionOutOfALongList() throws IOException {
         ListFile list = ListFile.read(folder, """
                 Store,Name,Price A,Price B,Discount,VAT %,Visible,Unit,Sold by weight
                 East,Lamp,20,18,5,19%,no,box,yes
@@ -141,6 +141,6 @@ class AmbiguousListsTest {
 
         assertThat(list.questions())
                 .extracting(question -> question.split(" ", 2)[0])
-                .containsExactly("branch", "priceColumn", "addTax", "visibilityColumn", "priceUnit");
+                .containsExactly("branch", "priceColumn", "addTax", "visibilityColumn", "soldBy", "priceUnit");
     }
 }

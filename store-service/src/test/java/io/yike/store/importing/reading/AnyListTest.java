@@ -2,8 +2,9 @@ package io.yike.store.importing.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.yike.store.importing.ImportLines;
+import io.yike.kit.importjob.ImportProgress;
 import io.yike.store.importing.ImportLines.Line;
 import io.yike.store.inventory.ItemSetting;
 import io.yike.store.inventory.domain.Counting;
@@ -11,6 +12,7 @@ import io.yike.store.inventory.domain.DescriptionUpdate;
 import io.yike.store.ranking.Codes;
 import io.yike.tables.ReadOptions;
 import io.yike.tables.lists.ImportQuestion;
+import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,7 +259,9 @@ class AnyListTest {
         String text =
                 "SKU,Name,Price,Track stock,Stock\na,Tea,1.50,N,0\nb,Bun,1.50,Y,\nc,Jam,1.50,Y,0\nd,Oil,1.50,Y,-2\ne,Egg,1.50,Y,0\n";
 
-        assertThat(settings(text, Map.of())).extracting(ItemSetting::counting).containsOnly(Counting.UNSTATED);
+        assertThat(settings(text, Map.of("uncounted", "marked")))
+                .extracting(ItemSetting::counting)
+                .containsOnly(Counting.UNSTATED);
         assertThat(settings(text, Map.of("uncounted", "missing")))
                 .extracting(ItemSetting::counting)
                 .startsWith(Counting.UNCOUNTED_IF_ALLOWED, Counting.UNCOUNTED_IF_NEW, Counting.UNSTATED);
@@ -274,7 +278,7 @@ class AnyListTest {
 
         assertThat(lines(workbook(notes, bread), Map.of())).hasSize(2);
         Path twoLists = workbook(notes, bread, "A,B\nPlum jam,2.20");
-        assertThatExceptionOfType(ImportLines.Malformed.class)
+        assertThatExceptionOfType(UnclearList.class)
                 .isThrownBy(() -> lines(twoLists, Map.of()))
                 .withMessageContaining("s1, s2, *");
         assertThat(lines(twoLists, Map.of("sheet", "s2"))).hasSize(1);
@@ -345,11 +349,11 @@ class AnyListTest {
     }
 
     private void assertRefused(Path file, String code, String message) {
-        assertThatExceptionOfType(ImportLines.Malformed.class)
-                .isThrownBy(() -> lines(file, Map.of()))
-                .withMessageContaining(message)
-                .extracting(ImportLines.Malformed::code)
-                .isEqualTo(code);
+        assertThatThrownBy(() -> lines(file, Map.of()))
+                .hasMessageContaining(message)
+                .extracting(ListFile::problemOf)
+                .asString()
+                .endsWith(" " + code);
     }
 
     private void assertRefused(String text, String code, String message) throws IOException {
@@ -408,7 +412,7 @@ class AnyListTest {
                 UnitChoices.NONE,
                 answers,
                 asks);
-        return ItemTable.open(file, ItemColumns.with(Map.of()), options, knownSkus::contains);
+        return ItemTable.open(file, ItemColumns.with(Map.of()), options, knownSkus::contains, new ImportProgress());
     }
 
     private Path file(String text) throws IOException {

@@ -2,7 +2,9 @@ package io.yike.store.importing.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.yike.kit.importjob.ImportProgress;
 import io.yike.payments.Money;
 import io.yike.store.importing.ImportLines;
 import io.yike.store.importing.ImportLines.Line;
@@ -14,6 +16,7 @@ import io.yike.store.inventory.domain.Presentation;
 import io.yike.store.registering.domain.Licence;
 import io.yike.tables.MoneyUnit;
 import io.yike.tables.ReadOptions;
+import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -236,9 +239,11 @@ class ImportLinesTest {
         assertThat(lines("sku;price\na;3.5\nb;3元\n", TOKYO))
                 .extracting(ImportLinesTest::shown)
                 .containsExactly("2 price malformed", "3 currency currency_not_supported");
-        assertThatExceptionOfType(ImportLines.Malformed.class)
+        assertThatExceptionOfType(UnclearList.class)
                 .isThrownBy(() -> lines("sku;售价(元)\na;3\n", PORTO))
-                .satisfies(malformed -> assertThat(malformed.code()).isEqualTo("currency_not_supported"));
+                .satisfies(malformed -> assertThat(
+                                malformed.problem().fields().getFirst().code())
+                        .isEqualTo("currency_not_supported"));
     }
 
     @ParameterizedTest
@@ -403,7 +408,8 @@ class ImportLinesTest {
 
     @Test
     void readsAGermanShopsHeadingsAndUnits() throws IOException {
-        ItemTable table = ItemTable.open(file(GERMAN_ITEMS), ItemColumns.with(Map.of()), berlin(null), _ -> false);
+        ItemTable table = ItemTable.open(
+                file(GERMAN_ITEMS), ItemColumns.with(Map.of()), berlin(null), _ -> false, new ImportProgress());
 
         assertThat(described(all(table)))
                 .containsExactly(
@@ -515,7 +521,8 @@ class ImportLinesTest {
         String file = "sku,name,price,Type,Status,Variant\na,Tea,3.00,simple,0,x\n";
 
         assertThat(items(file)).containsExactly("a|Tea|null|300|null|null");
-        try (ItemTable table = ItemTable.open(file(file), ItemColumns.with(Map.of()), TERMS, _ -> false)) {
+        try (ItemTable table =
+                ItemTable.open(file(file), ItemColumns.with(Map.of()), TERMS, _ -> false, new ImportProgress())) {
             assertThat(table.report().ignored()).containsExactly("Type", "Status", "Variant");
         }
     }
@@ -571,10 +578,9 @@ class ImportLinesTest {
     }
 
     private void assertUnreadable(String text, String field, String code) {
-        assertThatExceptionOfType(ImportLines.Malformed.class)
-                .isThrownBy(() -> lines(text, TERMS))
-                .satisfies(malformed ->
-                        assertThat(malformed.field() + " " + malformed.code()).isEqualTo(field + " " + code));
+        assertThatThrownBy(() -> lines(text, TERMS))
+                .extracting(ListFile::problemOf)
+                .isEqualTo(field + " " + code);
     }
 
     private List<Long> prices(String text) throws IOException {
@@ -596,7 +602,12 @@ class ImportLinesTest {
     }
 
     private List<Line> lines(String text, ImportOptions terms) throws IOException {
-        return all(ItemTable.open(file(text), ItemColumns.with(Map.of()), terms, Set.of("20001", "30.001")::contains));
+        return all(ItemTable.open(
+                file(text),
+                ItemColumns.with(Map.of()),
+                terms,
+                Set.of("20001", "30.001")::contains,
+                new ImportProgress()));
     }
 
     private Path file(String text) throws IOException {

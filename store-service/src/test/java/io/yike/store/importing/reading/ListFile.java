@@ -1,11 +1,16 @@
 package io.yike.store.importing.reading;
 
+import io.yike.kit.importjob.ImportProgress;
+import io.yike.kit.problem.FieldProblem;
+import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.store.importing.ImportLines.Line;
 import io.yike.store.importing.ImportReport;
 import io.yike.store.inventory.ItemSetting;
 import io.yike.tables.ReadOptions;
+import io.yike.tables.UnreadableTable;
 import io.yike.tables.lists.ImportQuestion.Option;
+import io.yike.tables.lists.UnclearList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +47,8 @@ record ListFile(ImportReport report, List<String> lines) {
                 given,
                 true);
         Path file = Files.writeString(folder.resolve("list.csv"), text);
-        try (ItemTable table = ItemTable.open(file, ItemColumns.with(Map.of()), options, _ -> false)) {
+        try (ItemTable table =
+                ItemTable.open(file, ItemColumns.with(Map.of()), options, _ -> false, new ImportProgress())) {
             List<String> lines = new ArrayList<>();
             for (Line line = table.next(); line != null; line = table.next()) {
                 lines.add(
@@ -81,5 +87,14 @@ record ListFile(ImportReport report, List<String> lines) {
                         .map(Option::value)
                         .collect(Collectors.joining("|", question.parameter() + " ", "")))
                 .toList();
+    }
+
+    /// Returns the field and the code with which the API refuses a file.
+    static String problemOf(Throwable refusal) {
+        if (refusal instanceof UnreadableTable unreadable) {
+            return "body " + WireValues.wireValue(unreadable.kind());
+        }
+        FieldProblem cause = ((UnclearList) refusal).problem().fields().getFirst();
+        return cause.field() + " " + cause.code();
     }
 }

@@ -12,20 +12,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which sheets, columns and rows of a file hold a store's goods.
+/// Which columns and rows of a file hold a store's goods.
 ///
 /// @param places the position of each field's column
 /// @param named the fields that known headings give
-/// @param templateRows the reason for skipping a template's own rows, by line number
 /// @param prices three rows with their prices as the file writes them
 /// @param sharedNumbers the item numbers that goods with different names have
 /// @param numbersRows whether the item numbers may be those of the rows
 /// @param remarks the columns of descriptions and tags that have no field
-record ListLayout(
-        List<Integer> sheets,
+record GoodsLayout(
         Map<String, Integer> places,
         Heading named,
-        Map<Long, String> templateRows,
+
         Branches branches,
         String branch,
         List<Example> prices,
@@ -35,12 +33,8 @@ record ListLayout(
         @Nullable Visibility visibility,
         List<ColumnContent> remarks) {
 
-    /// Returns why a row is not one of the store's goods; null if it is one.
-    @Nullable String skipReason(TableRow row) {
-        if (row.flaw() == null && !branches.includes(branch, row)) {
-            return "other_branch";
-        }
-        return templateRows.isEmpty() ? null : templateRows.get(row.line());
+    boolean isOfOtherBranch(TableRow row) {
+        return row.flaw() == null && !branches.includes(branch, row);
     }
 
     String remarksOf(TableRow row) {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// How much the known headings of a list explain. The less they do, the more [ColumnRule] takes from the content.
-enum ListKind {
+enum KnownHeadings {
     /// The headings are exactly the API's field names.
     API,
 
@@ -42,7 +42,7 @@ enum ListKind {
 
     private static final int MAX_HEADINGS = 256;
 
-    static ListKind of(Heading named, boolean isUpdate) {
+    static KnownHeadings of(Heading named, boolean isUpdate) {
         boolean isComplete = ItemColumns.hasNameCodeAndPrice(named);
         if ((isUpdate || isComplete) && ItemColumns.areOfTheApi(named)) {
             return API;
