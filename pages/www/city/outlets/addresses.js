@@ -16,13 +16,13 @@ const list = polled(() => requestJson('GET', '/v1/address-list'), 60);
 
 const card = importCard({
   title: texts.importAddresses,
-  help: texts.importAddressesHelp,
+  name: 'addresses',
+  columns: texts.importAddressesHelp,
   send: (query, upload) =>
     /** @type {Promise<Schemas['AddressImport']>} */ (requestJson('POST', `/v1/address-imports?${query}`, upload)),
-  summary: ({ entries, replaced }, name) =>
-    html`<h3>${name}</h3>
-      <p>${texts.addressesInFile(entries, replaced)}</p>`,
-  button: ({ entries }) => (entries ? texts.useAddresses(entries) : ''),
+  count: ({ entries }) => entries,
+  changes: ({ entries, replaced }) => texts.addressesInFile(entries, replaced),
+  importText: texts.useAddresses,
 });
 
 const dryRun = new AddressForm({ hasDetail: false });

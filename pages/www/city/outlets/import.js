@@ -66,8 +66,8 @@ async function readMap(open) {
 
 const filePart = importCard({
   title: texts.bring,
-  help: texts.bringMeans,
-  readsAllSheets: true,
+  name: 'outlets',
+  columns: texts.bringMeans,
   otherSource: (/** @type {(file: File) => void} */ open) =>
     html`<button ?disabled=${isRunning('map')} @click=${() => runAction('map', () => readMap(open))}>
       ${texts.fromMap}
@@ -80,10 +80,10 @@ const filePart = importCard({
         upload,
       )
     ),
-  summary: (dryRun, name) =>
-    html`<h3>${texts.wouldBe(name, dryRun.lines)}</h3>
-      ${counts(dryRun)}`,
-  button: dryRun => (dryRun.taken + dryRun.review ? texts.takeIn : ''),
+  count: ({ taken, review }) => taken + review,
+  changes: dryRun => texts.lineCount(dryRun.lines),
+  settings: (_, shown) => (shown ? counts(shown) : nothing),
+  importText: () => texts.takeIn,
 });
 
 /** @type {(key: string) => import('../../shared/polling.js').Polled<{items: ImportLine[], nextCursor?: string}>} */

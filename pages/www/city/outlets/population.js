@@ -1,6 +1,6 @@
 /// Imports the population file, which the coverage map needs.
 import { requestJson } from '../../shared/api.js';
-import { html, showToast } from '../../shared/render.js';
+import { showToast } from '../../shared/render.js';
 import { importCard } from './file.js';
 import { texts } from './texts.js';
 
@@ -8,15 +8,13 @@ import { texts } from './texts.js';
 
 const card = importCard({
   title: texts.people,
-  help: texts.peopleMeans,
-  // Population grids are published in WGS 84, also for China.
-  datum: 'wgs84',
+  name: 'population',
+  columns: texts.peopleMeans,
   send: (query, upload) =>
     /** @type {Promise<Population>} */ (requestJson('POST', `/v1/population-imports?${query}`, upload)),
-  summary: ({ people, places }, name) =>
-    html`<h3>${name}</h3>
-      <p>${texts.peopleKnown(people, places, 0)}</p>`,
-  button: ({ places }) => (places ? texts.usePeople : ''),
+  count: ({ places }) => places,
+  changes: ({ people, places }) => texts.peopleKnown(people, places, 0),
+  importText: () => texts.usePeople,
 });
 
 export const populationPart = () =>

@@ -39,15 +39,12 @@ export default {
   peopleKnown: (count, places, skipped) =>
     `${many(places, 'local', 'locais')} com ${many(count, 'pessoa', 'pessoas')}${skipped ? `; ${many(skipped, 'linha ignorada', 'linhas ignoradas')}, sem local ou pessoas` : ''}`,
   usePeople: 'Usar esta população',
-  datum: 'Sistema de coordenadas',
-  datums: { gcj02: 'GCJ-02 (Amap, Tencent)', wgs84: 'WGS 84 (GPS)', bd09: 'BD-09 (Baidu)' },
   chooseFile: 'Escolher ficheiro',
-  otherFile: 'Outro ficheiro',
-  wouldBe: (name, lines) => `${name} tem ${many(lines, 'linha', 'linhas')}`,
   added: 'Novos estabelecimentos',
   merged: 'Juntos a outra linha ou a um já existente',
   movedCount: 'Destes, deslocados',
   unchanged: 'Sem alterações',
+  lineCount: count => `O ficheiro tem ${many(count, 'linha', 'linhas')}`,
   takeIn: 'Importar',
   readAt: (lines, day, time) => `${many(lines, 'linha importada', 'linhas importadas')} a ${day}, às ${time}`,
   verdicts: { review: 'Por decidir', refused: 'Ignoradas', taken: 'Importadas' },
@@ -97,10 +94,10 @@ export default {
     'Uma linha por espaço: nome ou morada, latitude, longitude e, opcionalmente, área e usos possíveis. Os repetidos são ignorados. Também pode tocar no mapa em «Lacunas».',
   spacesAdded: (added, known) =>
     `${many(added, 'espaço adicionado', 'espaços adicionados')}${known ? `, ${many(known, 'já existia', 'já existiam')}` : ''}`,
-  spacesFound: (added, known) =>
-    `${many(added, 'novo espaço', 'novos espaços')}${known ? `, ${many(known, 'já existe', 'já existem')}` : ''}`,
+  spaceChanges: (added, changed, unchanged) =>
+    `${many(added, 'novo', 'novos')}, ${many(changed, 'alterado', 'alterados')}, ${unchanged} sem alterações`,
+  importSpaces: count => `Importar ${many(count, 'espaço', 'espaços')}`,
   unknownKinds: kinds => `Estes tipos não constam das regras e são ignorados: ${kinds}`,
-  addSpaces: count => `Adicionar ${many(count, 'espaço', 'espaços')}`,
   noSpaces: 'Ainda nenhum. São necessários para calcular onde abrir o próximo estabelecimento.',
   hasProject: 'Com projeto',
   removeSpace: 'Já não está vago',
@@ -134,7 +131,6 @@ export default {
   openFrom: 'Abre às',
   openUntil: 'Fecha às',
   hoursUnknown: 'Horário desconhecido',
-  allSheets: 'Ler todas',
   isDecided: 'Registado',
   imports: 'Cadastros importados',
   kind: 'Tipo',

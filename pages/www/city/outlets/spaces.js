@@ -18,20 +18,19 @@ const spaces = polled(async () => (await requestJson('GET', '/v1/spaces')).items
 
 const card = importCard({
   title: texts.bringSpaces,
-  help: texts.bringSpacesMeans,
+  name: 'spaces',
+  columns: texts.bringSpacesMeans,
   send: (query, upload) =>
     /** @type {Promise<SpaceImport>} */ (requestJson('POST', `/v1/space-imports?${query}`, upload)),
-  summary: ({ added, known, unknownCategories }, name) =>
-    html`<h3>${name}</h3>
-      <p>${texts.spacesFound(added, known)}</p>
-      ${
-        unknownCategories?.length
-          ? html`<p class="note hot">
-              ${icon('warn')}<span>${texts.unknownKinds(unknownCategories.join(texts.comma))}</span>
-            </p>`
-          : nothing
-      }`,
-  button: ({ added }) => (added ? texts.addSpaces(added) : ''),
+  count: ({ added, known }) => added + known,
+  changes: ({ added, known, changed = 0 }) => texts.spaceChanges(added, changed, known - changed),
+  settings: (_, shown) =>
+    shown?.unknownCategories?.length
+      ? html`<p class="note hot">
+          ${icon('warn')}<span>${texts.unknownKinds(shown.unknownCategories.join(texts.comma))}</span>
+        </p>`
+      : nothing,
+  importText: texts.importSpaces,
 });
 
 /** @param {SpaceImport} done */

@@ -35,15 +35,12 @@ export default {
   peopleKnown: (/** @type {number} */ count, /** @type {number} */ places, /** @type {number} */ skipped) =>
     `${places} 个地方，共 ${count} 人${skipped ? `；${skipped} 行没有位置或人数，没有算` : ''}`,
   usePeople: '使用这份人口数据',
-  datum: '坐标系',
-  datums: { gcj02: 'GCJ-02（高德、腾讯）', wgs84: 'WGS 84（GPS）', bd09: 'BD-09（百度）' },
   chooseFile: '选择文件',
-  otherFile: '更换文件',
-  wouldBe: (/** @type {string} */ name, /** @type {number} */ lines) => `${name} 有 ${lines} 行`,
   added: '新网点',
   merged: '与其他行或已有网点合并',
   movedCount: '其中更正了位置',
   unchanged: '无变化',
+  lineCount: (/** @type {number} */ count) => `文件共 ${count} 行`,
   takeIn: '导入',
   readAt: (/** @type {number} */ lines, /** @type {string} */ day, /** @type {string} */ time) =>
     `${lines} 行，${day} ${time} 导入`,
@@ -94,10 +91,10 @@ export default {
     '每行一处：名称或地址、经纬度，可选填面积和适合的业态。重复的会跳过。也可以在“覆盖情况”的地图上点击添加。',
   spacesAdded: (/** @type {number} */ added, /** @type {number} */ known) =>
     `新添 ${added} 处${known ? `，${known} 处已有` : ''}`,
-  spacesFound: (/** @type {number} */ added, /** @type {number} */ known) =>
-    `${added} 处是新的${known ? `，${known} 处已有` : ''}`,
+  spaceChanges: (/** @type {number} */ added, /** @type {number} */ changed, /** @type {number} */ unchanged) =>
+    `新增 ${added} 处，修改 ${changed} 处，${unchanged} 处无变化`,
+  importSpaces: (/** @type {number} */ count) => `导入 ${count} 处`,
   unknownKinds: (/** @type {string} */ kinds) => `规则里没有这些业态，不会导入：${kinds}`,
-  addSpaces: (/** @type {number} */ count) => `添加 ${count} 处`,
   noSpaces: '暂无空铺。添加后才能推荐选址。',
   hasProject: '已立项',
   removeSpace: '已不再空置',
@@ -131,7 +128,6 @@ export default {
   openFrom: '开门时间',
   openUntil: '关门时间',
   hoursUnknown: '营业时间不详',
-  allSheets: '读取全部工作表',
   isDecided: '已保存',
   imports: '导入记录',
   kind: '业态',

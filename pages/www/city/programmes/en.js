@@ -64,11 +64,6 @@ export default {
   addedSince: time => `Members added since ${time}`,
   print: 'Print',
   cardTitles: { day: 'Daily card', week: 'Weekly card' },
-  fileQuestions: {
-    change: 'Change',
-    questions: { sheet: 'Which sheet has the list?' },
-    answers: { '*': 'All sheets' },
-  },
   importFile: 'Import spreadsheet',
   columns:
     'The file needs a column of names. It can also have member numbers, phones, households, subsidies and priority.',

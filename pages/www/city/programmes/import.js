@@ -26,13 +26,15 @@ function listOf(programmeId) {
     redraw();
   };
   return {
+    service: 'order-service',
+    name: 'members',
     send: (query, upload) =>
       requestJson(
         'POST',
         `/v1/programmes/${programmeId}/member-imports?${query}&removeAbsent=${removesAbsent}`,
         upload,
       ),
-    texts: texts.fileQuestions,
+
     columns: texts.columns,
     changes,
     detail: ({ subsidy }) => texts.inAll(formatMoney(subsidy)),

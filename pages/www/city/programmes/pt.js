@@ -65,11 +65,6 @@ export default {
   addedSince: time => `Membros adicionados desde ${time}`,
   print: 'Imprimir',
   cardTitles: { day: 'Cartão diário', week: 'Cartão semanal' },
-  fileQuestions: {
-    change: 'Alterar',
-    questions: { sheet: 'Que folha tem a lista?' },
-    answers: { '*': 'Todas as folhas' },
-  },
   importFile: 'Importar folha de cálculo',
   columns:
     'O ficheiro precisa de uma coluna de nomes. Pode ter também número, telemóvel, agregado, subsídio e prioridade.',

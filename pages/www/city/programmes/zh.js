@@ -60,7 +60,6 @@ export default {
   addedSince: (/** @type {string} */ time) => `${time} 起添加的成员`,
   print: '打印',
   cardTitles: { day: '惠民卡（按日）', week: '惠民卡（按周）' },
-  fileQuestions: { change: '修改', questions: { sheet: '名单在哪个工作表？' }, answers: { '*': '全部工作表' } },
   importFile: '导入名单',
   columns: '文件须有“姓名”一列，还可以有编号、手机号、户号、补贴和优先。',
   changes: (/** @type {number} */ added, /** @type {number} */ changed, /** @type {number} */ same) =>

@@ -20,6 +20,8 @@ export const vehicleName = vehicle => /** @type {Record<string, string>} */ (tex
 
 /** @type {PartyImport<CourierImport>} */
 const list = new PartyImport({
+  service: 'dispatch-service',
+  name: 'couriers',
   send: (query, upload) =>
     requestJson('POST', `/v1/courier-imports?${query}${host.fleetId ? `&fleetId=${host.fleetId}` : ''}`, upload),
   columns: texts.columns,

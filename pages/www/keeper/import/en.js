@@ -4,10 +4,8 @@ import { many } from '../../shared/texts/en.js';
 /** @type {typeof import('./zh.js').default} */
 export default {
   importList: 'Import a list',
-  change: 'Change',
   questions: {
     dateOrder: 'Which dates are meant?',
-    sheet: 'Which sheet has the list?',
     branch: 'Which site is this facility?',
     otherStatus: 'What do these statuses mean?',
     pricePer: 'What is this price?',
@@ -16,7 +14,6 @@ export default {
   answers: {
     'dateOrder day': 'The day comes first',
     'dateOrder month': 'The month comes first',
-    'sheet *': 'All sheets',
     'branch *': 'Import all rows',
     'otherStatus good': 'They can be lent',
     'otherStatus damaged': 'Import them as damaged',

@@ -6,10 +6,8 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   importList: 'Importar uma lista',
-  change: 'Alterar',
   questions: {
     dateOrder: 'Que datas são estas?',
-    sheet: 'Que folha tem a lista?',
     branch: 'Que local é este espaço?',
     otherStatus: 'O que significam estes estados?',
     pricePer: 'Que preço é este?',
@@ -18,7 +16,6 @@ export default {
   answers: {
     'dateOrder day': 'O dia vem primeiro',
     'dateOrder month': 'O mês vem primeiro',
-    'sheet *': 'Todas as folhas',
     'branch *': 'Importar todas as linhas',
     'otherStatus good': 'Podem ser emprestadas',
     'otherStatus damaged': 'Importar como danificadas',

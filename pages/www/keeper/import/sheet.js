@@ -29,6 +29,8 @@ const changes = ({ added, changed, unchanged }) => texts.changes(added, changed,
  * @returns {import('../../shared/import/sheet.js').List<Result>}
  */
 const listOf = ({ name, columns, importText, reload, formats = {} }) => ({
+  service: 'booking-service',
+  name,
   send: (query, upload) => requestJson('POST', `/v1/facilities/${facilityState.id}/imports/${name}?${query}`, upload),
   texts,
   columns,

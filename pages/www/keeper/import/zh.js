@@ -1,10 +1,8 @@
 /// Chinese texts.
 export default {
   importList: '导入清单',
-  change: '修改',
   questions: {
     dateOrder: '这些日期应该怎么读？',
-    sheet: '清单在哪个工作表？',
     branch: '本设施是哪个网点？',
     otherStatus: '这些状态是什么意思？',
     pricePer: '这一列价格是什么？',
@@ -13,7 +11,6 @@ export default {
   answers: {
     'dateOrder day': '日在前',
     'dateOrder month': '月在前',
-    'sheet *': '全部工作表',
     'branch *': '导入所有行',
     'otherStatus good': '可以借出',
     'otherStatus damaged': '按损坏导入',

@@ -1,5 +1,5 @@
 /// The state of a chosen file until it is imported. Each change of the parsing options starts a new dry run.
-import { newIdempotencyKey, ApiError, UnavailableError } from '../api.js';
+import { newIdempotencyKey, ApiError } from '../api.js';
 import { redraw } from '../render.js';
 import { errorMessage } from '../i18n.js';
 import { earlierColumns } from './earlier-columns.js';
@@ -8,7 +8,7 @@ import { texts } from './texts.js';
 /** @typedef {NonNullable<import('../../types.js').OutletImport['reading']>} Reading */
 /** @typedef {{body: File, type: string, key: string, timeoutMs: number}} Upload */
 
-/** The upload timeout. Importing a million lines takes half a minute. */
+/** After this long without a response, the page follows the job instead. */
 const TIMEOUT_MS = 180_000;
 /** The problem codes that the user can fix by assigning the columns by hand. */
 const HEADER_PROBLEMS = ['no_heading', 'column_missing', 'column_twice'];
@@ -19,7 +19,7 @@ const codeOf = failure => (failure instanceof ApiError && failure.fields[0]?.cod
 /** @template {{reading?: Reading}} Result */
 export class Draft {
   /**
-   * @param {(isDryRun: boolean, query: string, upload: Upload) => Promise<Result>} send
+   * @param {(isDryRun: boolean, upload: Upload) => Promise<Result>} send
    * @param {Record<string, string>} [ownProblems] the messages for problem codes that only this import has
    * @param {object} [options]
    * @param {() => Promise<Reading[]>} [options.earlier] loads how earlier files were read, newest first
@@ -49,6 +49,8 @@ export class Draft {
     this.choices = {};
     this.problem = '';
     this.message = '';
+    /** @type {import('./job.js').Job | null} the request that is under way */
+    this.job = null;
     this.isReading = false;
     this.isImporting = false;
     this.showsColumns = false;
@@ -57,8 +59,11 @@ export class Draft {
     this.requestNumber = 0;
   }
 
-  /** @param {File | null} file null discards the draft */
-  open(file) {
+  /**
+   * @param {File | null} file null discards the draft
+   * @param {Record<string, string>} [choices]
+   */
+  open(file, choices = {}) {
     this.requestNumber++;
     Object.assign(this, {
       file,
@@ -72,7 +77,7 @@ export class Draft {
       usesEarlierColumns: false,
     });
     redraw();
-    return this.choose({});
+    return this.choose(choices);
   }
 
   /**
@@ -155,7 +160,6 @@ export class Draft {
       if (this.file === file) this.open(null);
     } catch (failure) {
       this.fail(failure);
-      if (failure instanceof UnavailableError && failure.retryAfter === undefined) this.message = texts.mayHaveFinished;
     }
     this.isImporting = false;
     redraw();
@@ -167,7 +171,7 @@ export class Draft {
    * @param {File} file
    */
   request(isDryRun, file) {
-    return this.send(isDryRun, String(new URLSearchParams(this.choices)), {
+    return this.send(isDryRun, {
       body: file,
       type: 'text/csv',
       key: newIdempotencyKey(),

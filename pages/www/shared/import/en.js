@@ -204,11 +204,20 @@ export default {
     reference_taken: 'A member with another name has this number',
     people_invalid: 'The number of people is not a number',
   },
-  mayHaveFinished:
-    'The connection was lost, so the import may have finished. You can import the file again; nothing is added twice.',
+  stopped: file => `The import of ${file} did not finish. Import the file again; nothing is added twice.`,
+  finished: file => `${file} has been imported.`,
+  progress: (file, done, total) => `Reading ${file}: ${total ? `${done} of ${total}` : many(done, 'row', 'rows')}`,
+  change: 'Change',
+  startAgain: 'Start again',
+  degrees: 'Degrees',
+  asWritten: 'as written',
+  swapped: 'columns swapped',
   onlyRows: value => `Only the rows with “${value}”`,
   exceptRows: value => `All except the rows with “${value}”`,
   questions: {
+    sheet: 'Which sheet has the list?',
+    coordinates: 'Where are these places?',
+    datum: 'Which map do the coordinates come from?',
     rows: 'Which rows do you want to import?',
     existing: 'The file differs from what was entered here. Which is right?',
     newPhone: 'This name has a new phone number. Is it the same courier?',
@@ -217,6 +226,10 @@ export default {
     partial: 'The server that exported this list has left rows out.',
   },
   answers: {
+    'sheet *': 'All sheets',
+    'datum wgs84': 'GPS or Tianditu (WGS 84)',
+    'datum gcj02': 'Amap or Tencent (GCJ-02)',
+    'datum bd09': 'Baidu (BD-09)',
     'rows *': 'All rows',
     'existing keep': 'Keep what was entered here',
     'existing replace': 'Use the file',
@@ -229,6 +242,7 @@ export default {
   },
   flags: { true: 'Yes', false: 'No' },
   problems: {
+    grid_needs_centre: 'The coordinates are projected. Set the city’s centre, or export them as WGS 84.',
     too_many_values: 'This column has too many different values to choose rows by it.',
     grid_unknown: 'The coordinates are in an unknown system. Export them as WGS 84.',
     damaged_json: 'The JSON is damaged or incomplete. Export it again.',
@@ -243,6 +257,5 @@ export default {
     protected_workbook: 'This file has a password. Save it without one.',
     damaged_workbook: 'The file is damaged. Save it again.',
     too_large: 'The file is too large.',
-    several_sheets: 'Several sheets have such a table. Combine them, or upload one at a time.',
   },
 };

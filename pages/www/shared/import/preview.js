@@ -251,7 +251,7 @@ export function preview(draft, formats = {}) {
 export const progress = draft =>
   html` ${
       draft.isReading || draft.isImporting
-        ? html`<p role="status">${texts.reading(draft.file?.name ?? '')}</p>`
+        ? (draft.job?.view() ?? html`<p role="status">${texts.reading(draft.file?.name ?? '')}</p>`)
         : nothing
     }
     <p class="wrong" role="alert">${draft.message ? html`${icon('warn')}${draft.message}` : nothing}</p>

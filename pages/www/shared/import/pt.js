@@ -206,11 +206,20 @@ export default {
     reference_taken: 'Este número pertence a um membro com outro nome',
     people_invalid: 'Número de habitantes inválido',
   },
-  mayHaveFinished:
-    'A ligação caiu e a importação pode ter terminado. Pode importar o ficheiro outra vez, sem criar duplicados.',
+  stopped: file => `A importação de ${file} não terminou. Importe o ficheiro outra vez; nada fica duplicado.`,
+  finished: file => `${file} foi importado.`,
+  progress: (file, done, total) => `A ler ${file}: ${total ? `${done} de ${total}` : many(done, 'linha', 'linhas')}`,
+  change: 'Alterar',
+  startAgain: 'Recomeçar',
+  degrees: 'Graus',
+  asWritten: 'como escrito',
+  swapped: 'colunas trocadas',
   onlyRows: value => `Só as linhas com «${value}»`,
   exceptRows: value => `Todas, exceto as linhas com «${value}»`,
   questions: {
+    sheet: 'Que folha tem a lista?',
+    coordinates: 'Onde ficam estes locais?',
+    datum: 'De que mapa vêm as coordenadas?',
     rows: 'Que linhas quer importar?',
     existing: 'O ficheiro difere do que foi registado aqui. Qual está certo?',
     newPhone: 'Este nome tem um número novo. É o mesmo estafeta?',
@@ -219,6 +228,10 @@ export default {
     partial: 'O servidor que exportou esta lista deixou linhas de fora.',
   },
   answers: {
+    'sheet *': 'Todas as folhas',
+    'datum wgs84': 'GPS ou Tianditu (WGS 84)',
+    'datum gcj02': 'Amap ou Tencent (GCJ-02)',
+    'datum bd09': 'Baidu (BD-09)',
     'rows *': 'Todas as linhas',
     'existing keep': 'Manter o que foi registado aqui',
     'existing replace': 'Usar o ficheiro',
@@ -231,6 +244,7 @@ export default {
   },
   flags: { true: 'Sim', false: 'Não' },
   problems: {
+    grid_needs_centre: 'As coordenadas são projetadas. Defina o centro da cidade ou exporte-as em WGS 84.',
     too_many_values: 'Esta coluna tem demasiados valores diferentes para escolher linhas.',
     grid_unknown: 'As coordenadas estão num sistema desconhecido. Exporte-as em WGS 84.',
     damaged_json: 'O JSON está danificado ou incompleto. Exporte-o de novo.',
@@ -245,6 +259,5 @@ export default {
     protected_workbook: 'O ficheiro tem palavra-passe. Guarde-o sem palavra-passe.',
     damaged_workbook: 'O ficheiro está danificado. Guarde-o de novo.',
     too_large: 'O ficheiro é demasiado grande.',
-    several_sheets: 'Há várias folhas com esta tabela. Junte-as ou envie uma de cada vez.',
   },
 };

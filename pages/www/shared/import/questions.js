@@ -13,8 +13,9 @@ await loadStyles(new URL('questions.css', import.meta.url));
 /**
  * The questions of one kind of list.
  * @typedef {object} ListKind
- * @property {{questions: Record<string, string>, change: string}} texts the titles are by parameter
- * @property {(question: Question, value: string) => string} answerText
+ * @property {{questions?: Record<string, string>, answers?: Record<string, string>}} [texts] titles by parameter, and answers by
+ *     `PARAMETER VALUE` or by value
+ * @property {(question: Question, value: string) => string | undefined} [answerText] default: `texts.answers`
  * @property {(question: Question, option: Option, value: string) => string} [exampleText] default: the cell's value
  * @property {(question: Question, draft: Draft) => unknown} [otherAnswer] a form for an answer that is not an option
  * @property {string[]} [columnChoices] the parameters whose answer is a column
@@ -23,13 +24,16 @@ await loadStyles(new URL('questions.css', import.meta.url));
 /** The parameters that choose a part of the file. Each part may have its own columns. */
 const FILE_PARTS = ['sheet', 'branch'];
 
+/** The answers to these are about one file's rows, and may be wrong for the next file. */
+const ASKED_EACH_TIME = ['rows', 'existing', 'knownNumber', 'newPhone', 'partial', 'datum', 'coordinates'];
+
 /** @param {Result} result */
 const headingsOf = ({ reading }) => reading?.columns.map(column => column.heading).join('\n') ?? '';
 
 /**
  * Returns the first question that the draft has not answered.
  * @param {Result} dryRun
- * @param {Draft} draft
+ * @param {Pick<Draft, 'choices'>} draft
  */
 export const openQuestion = ({ questions = [] }, draft) =>
   questions.find(({ parameter, answer }) => answer === undefined || !(parameter in draft.choices));
@@ -51,7 +55,7 @@ export class Questions {
   /** @param {Question} question */
   titleOf({ parameter }) {
     return (
-      this.kind.texts.questions[parameter] ??
+      this.kind.texts?.questions?.[parameter] ??
       /** @type {Record<string, string>} */ (common.questions)[parameter] ??
       parameter
     );
@@ -62,10 +66,15 @@ export class Questions {
    * @param {string} value
    */
   answerText(question, value) {
-    const [, way, cell] = (question.parameter === 'rows' && /^(only|except):(.*)/s.exec(value)) || [];
+    const { parameter, options } = question;
+    const label = options.find(option => option.value === value)?.label;
+    const [, way, cell] = (parameter === 'rows' && /^(only|except):(.*)/s.exec(value)) || [];
     if (cell) return way === 'only' ? common.onlyRows(cell) : common.exceptRows(cell);
-    const shared = /** @type {Record<string, string>} */ (common.answers)[`${question.parameter} ${value}`];
-    return shared ?? this.kind.answerText(question, value);
+    if (parameter === 'coordinates')
+      return `${label || common.degrees} · ${value.endsWith('-swapped') ? common.swapped : common.asWritten}`;
+    /** @type {Record<string, string>} */
+    const answers = { ...this.kind.texts?.answers, ...common.answers };
+    return answers[`${parameter} ${value}`] ?? this.kind.answerText?.(question, value) ?? answers[value] ?? value;
   }
 
   /**
@@ -86,6 +95,7 @@ export class Questions {
     return Object.fromEntries(
       (known ?? [])
         .filter(question => question.answer && !(question.parameter in given))
+        .filter(({ parameter }) => !ASKED_EACH_TIME.includes(parameter))
         .filter(question => !this.choosesCells(question) || isOffered(question))
         .map(({ parameter, answer = '' }) => [parameter, answer]),
     );
@@ -119,7 +129,6 @@ export class Questions {
    * @param {Draft} draft
    */
   answerList({ questions = [] }, draft) {
-    const { texts } = this.kind;
     const answered = questions.filter(({ parameter, answer }) => answer !== undefined && parameter in draft.choices);
     /** @param {Question} question */
     const askAgain = question => {
@@ -141,7 +150,7 @@ export class Questions {
                   ?disabled=${draft.isReading || draft.isImporting}
                   @click=${() => askAgain(question)}
                 >
-                  ${texts.change}
+                  ${common.change}
                 </button>
               </li>`,
           )}

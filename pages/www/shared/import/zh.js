@@ -201,10 +201,21 @@ export default {
     reference_taken: '该编号已属于另一位成员',
     people_invalid: '人数不是数字',
   },
-  mayHaveFinished: '网络中断了，导入可能已经完成。可以再导入一次，不会重复添加。',
+  stopped: (/** @type {string} */ file) => `${file} 没有导入完。请重新导入，不会重复添加。`,
+  finished: (/** @type {string} */ file) => `${file} 已导入。`,
+  progress: (/** @type {string} */ file, /** @type {number} */ done, /** @type {number} */ total) =>
+    `正在读取 ${file}：${total ? `${done} / ${total}` : `${done} 行`}`,
+  change: '修改',
+  startAgain: '重新开始',
+  degrees: '经纬度',
+  asWritten: '按表中顺序',
+  swapped: '两列对调',
   onlyRows: (/** @type {string} */ value) => `只导入“${value}”的行`,
   exceptRows: (/** @type {string} */ value) => `不导入“${value}”的行`,
   questions: {
+    sheet: '清单在哪个工作表？',
+    coordinates: '这些地点在哪里？',
+    datum: '坐标取自哪种地图？',
     rows: '导入哪些行？',
     existing: '文件与这里已录入的内容不一致，以哪个为准？',
     newPhone: '这个姓名换了手机号，是同一位骑手吗？',
@@ -213,6 +224,10 @@ export default {
     partial: '导出这份清单的服务器省略了部分行。',
   },
   answers: {
+    'sheet *': '全部工作表',
+    'datum wgs84': 'GPS 或天地图（WGS 84）',
+    'datum gcj02': '高德或腾讯地图（GCJ-02）',
+    'datum bd09': '百度地图（BD-09）',
     'rows *': '全部',
     'existing keep': '保留已录入的内容',
     'existing replace': '以文件为准',
@@ -225,6 +240,7 @@ export default {
   },
   flags: { true: '有', false: '无' },
   problems: {
+    grid_needs_centre: '这是投影坐标。请先设置城市中心，或把坐标导出为 WGS 84 经纬度。',
     too_many_values: '这一列的不同内容太多，无法用来筛选。',
     grid_unknown: '无法识别坐标系。请导出为 WGS 84 再传。',
     damaged_json: 'JSON 文件损坏或不完整，请重新导出。',
@@ -239,6 +255,5 @@ export default {
     protected_workbook: '文件设有密码。请去掉密码后再传。',
     damaged_workbook: '文件坏了。请重新保存再传。',
     too_large: '文件太大了。',
-    several_sheets: '文件里有几张这样的表。请合成一张，或一次传一张。',
   },
 };

@@ -3,17 +3,6 @@ import { many } from '../texts/en.js';
 
 /** @type {typeof import('./zh.js').default} */
 export default {
-  change: 'Change',
-  questions: {
-    sheet: 'Which sheet has the list?',
-    datum: 'Which map are the coordinates from?',
-  },
-  answers: {
-    '*': 'All sheets',
-    gcj02: 'GCJ-02 (Amap, Tencent)',
-    bd09: 'BD-09 (Baidu)',
-    wgs84: 'WGS 84 (GPS)',
-  },
   changes: (added, changed, unchanged) => `${added} new, ${changed} changed, ${unchanged} unchanged`,
   imported: 'Imported',
   creating: (done, count) => `Creating invitation links: ${done} of ${count}`,

@@ -7,7 +7,8 @@ import { texts } from './texts.js';
 
 /**
  * @template {Counts} Result
- * @typedef {Omit<import('../import/sheet.js').List<Result>, 'texts' | 'changes' | 'onImported'> & {
+ * @typedef {Omit<import('../import/sheet.js').Requests<Result>, 'onImported'> & import('../import/questions.js').ListKind &
+ *   Omit<import('../import/sheet.js').Summary<Result>, 'changes'> & {
  *   links: (result: Result) => import('./links.js').Links, reload: () => unknown}} PartyList
  */
 
@@ -34,7 +35,7 @@ export class PartyImport {
       this.done.links.create();
       list.reload();
     };
-    this.sheet = new ImportSheet({ ...list, texts, changes, onImported }, file);
+    this.sheet = new ImportSheet({ ...list, changes, onImported, isSentAgain: true }, file);
   }
 
   /** The dialog, while a file is open or its links are shown. */

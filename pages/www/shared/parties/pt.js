@@ -5,17 +5,6 @@ export const isComplete = true;
 
 /** @type {typeof import('./zh.js').default} */
 export default {
-  change: 'Alterar',
-  questions: {
-    sheet: 'Que folha tem a lista?',
-    datum: 'De que mapa são as coordenadas?',
-  },
-  answers: {
-    '*': 'Todas as folhas',
-    gcj02: 'GCJ-02 (Amap, Tencent)',
-    bd09: 'BD-09 (Baidu)',
-    wgs84: 'WGS 84 (GPS)',
-  },
   changes: (added, changed, unchanged) => `Novos: ${added}. Alterados: ${changed}. Sem alteração: ${unchanged}.`,
   imported: 'Importado',
   creating: (done, count) => `A criar convites: ${done} de ${count}`,

@@ -1,17 +1,6 @@
 /// Chinese texts.
 
 export default {
-  change: '修改',
-  questions: {
-    sheet: '名单在哪个工作表？',
-    datum: '经纬度来自哪种地图？',
-  },
-  answers: {
-    '*': '全部工作表',
-    gcj02: 'GCJ-02（高德、腾讯）',
-    bd09: 'BD-09（百度）',
-    wgs84: 'WGS 84（GPS）',
-  },
   changes: (/** @type {number} */ added, /** @type {number} */ changed, /** @type {number} */ unchanged) =>
     `新增 ${added}，修改 ${changed}，不变 ${unchanged}`,
   imported: '已导入',

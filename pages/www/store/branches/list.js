@@ -77,6 +77,8 @@ function settings(draft) {
 
 /** @type {PartyImport<StoreImport>} */
 const list = new PartyImport({
+  service: 'store-service',
+  name: 'branches',
   send: (query, upload) => requestJson('POST', `/v1/chains/${chain.id}/store-imports?${query}`, upload),
   columns: texts.columns,
   importText: texts.importThem,

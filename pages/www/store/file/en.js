@@ -36,7 +36,6 @@ export default {
     uncounted: 'Most items have a stock of 0 or less. Is that right?',
     priceUnit: 'Which unit are the prices in?',
   },
-  allSheets: 'All of them',
   noneOfThese: 'None of these',
   column: place => `Column ${place}`,
   noDiscount: 'No, they pay the full price',
@@ -58,8 +57,6 @@ export default {
   withoutStock: 'Sell these goods without a count',
   useStock: 'Yes, they are sold out',
   ignoreStock: 'No, ignore the stock and sell without a count',
-  change: 'Change',
-  startAgain: 'Start again',
   willBeOnSale: count => `${many(count, 'item', 'items')} will be on sale.`,
   cannotBeOrdered: (count, why) => `${count} cannot be ordered: ${why}.`,
   reasons: {

@@ -43,7 +43,6 @@ export default {
     uncounted: 'A maioria dos artigos tem stock 0 ou negativo. Está certo?',
     priceUnit: 'Em que unidade estão os preços?',
   },
-  allSheets: 'Em todas',
   noneOfThese: 'Nenhum destes',
   column: place => `Coluna ${place}`,
   noDiscount: 'Não, pagam o preço sem desconto',
@@ -65,8 +64,6 @@ export default {
   withoutStock: 'Vender estes artigos sem contagem',
   useStock: 'Sim, estão esgotados',
   ignoreStock: 'Não, ignorar o stock e vender sem contagem',
-  change: 'Alterar',
-  startAgain: 'Recomeçar',
   willBeOnSale: count => `${many(count, 'artigo fica', 'artigos ficam')} à venda.`,
   cannotBeOrdered: (count, why) => `Não será possível encomendar ${count}: ${why}.`,
   reasons: {

@@ -1,7 +1,7 @@
 /// The questions about a file of items: their answers' words and examples.
 import { city } from '../../shared/city.js';
 import { formatMoney } from '../../shared/i18n.js';
-import { Questions } from '../../shared/import/questions.js';
+
 import { html, nothing } from '../../shared/render.js';
 import { texts } from './texts.js';
 
@@ -11,15 +11,17 @@ import { texts } from './texts.js';
 /** @typedef {import('../../shared/import/draft.js').Draft<ItemImport>} Draft */
 
 /**
- * Returns an import's answers. A price column that was assigned by hand counts as one.
+ * Returns an import as the next file repeats it. A price column that was assigned by hand counts as an answer. An import
+ * that rejected most rows probably read the wrong columns.
  * @param {ItemImport} earlier
- * @returns {Question[]}
+ * @returns {ItemImport}
  */
-function answersOf({ questions = [], reading, accepted, rejected }) {
+export function toRepeat(earlier) {
+  const { questions = [], reading, accepted, rejected } = earlier;
+  if (accepted < rejected) return { ...earlier, reading: undefined };
   const index = reading?.columns.findIndex(({ field }) => field === 'price') ?? -1;
-  return index < 0 || accepted < rejected
-    ? questions
-    : [{ parameter: 'priceColumn', options: [], answer: String(index + 1) }, ...questions];
+  const price = { parameter: 'priceColumn', options: [], answer: String(index + 1) };
+  return index < 0 ? earlier : { ...earlier, questions: [price, ...questions] };
 }
 
 /**
@@ -40,7 +42,7 @@ function answerText({ parameter, options }, value) {
     const kind = /** @type {keyof typeof texts.discounts | undefined} */ (value.split(':')[1]);
     return kind ? texts.discounts[kind](label) : texts.noDiscount;
   }
-  return label || texts.allSheets;
+  return label;
 }
 
 /**
@@ -73,34 +75,11 @@ function rateForm(draft) {
   </form>`;
 }
 
-export const itemQuestions = new Questions({
+/** @type {import('../../shared/import/questions.js').ListKind} */
+export const itemQuestions = {
   texts,
   answerText,
   exampleText,
   otherAnswer: ({ parameter }, draft) => (parameter === 'addTax' ? rateForm(draft) : nothing),
   columnChoices: ['priceColumn', 'discount'],
-});
-
-/**
- * Returns the answers of earlier imports that apply to this file, and that the draft does not have yet.
- * @param {ItemImport} dryRun
- * @param {ItemImport[]} earlier newest first
- * @param {Record<string, string>} given
- */
-export const earlierAnswers = (dryRun, earlier, given) =>
-  itemQuestions.earlierAnswers(
-    dryRun,
-    earlier.map(each => ({ ...each, questions: answersOf(each) })),
-    given,
-  );
-
-/** The server lists no more questions than this. */
-const MOST_QUESTIONS = 5;
-
-/**
- * Returns the usual answers to the minor questions that a full list may have left out. An import needs them all.
- * @param {Pick<ItemImport, 'questions'> | null} dryRun
- * @returns {Record<string, string>}
- */
-export const unaskedAnswers = dryRun =>
-  (dryRun?.questions?.length ?? 0) < MOST_QUESTIONS ? {} : { discount: 'none', soldBy: 'flag', visibilityColumn: '0' };
+};

@@ -34,7 +34,6 @@ export default {
     uncounted: '大部分商品的库存为 0 或负数，属实吗？',
     priceUnit: '售价的单位是什么？',
   },
-  allSheets: '全部工作表',
   noneOfThese: '都不是',
   column: (/** @type {string} */ place) => `第 ${place} 列`,
   noDiscount: '不是，按原价销售',
@@ -56,8 +55,6 @@ export default {
   withoutStock: '改为不计库存销售',
   useStock: '属实，这些已售罄',
   ignoreStock: '不属实，忽略库存列，不计库存销售',
-  change: '修改',
-  startAgain: '重新开始',
   willBeOnSale: (/** @type {number} */ count) => `${count} 种商品将上架销售。`,
   cannotBeOrdered: (/** @type {number} */ count, /** @type {string} */ why) => `另有 ${count} 种无法下单：${why}。`,
   reasons: {

@@ -92,6 +92,8 @@ const addPhotos = () =>
  * @type {typeof import('../file/file.js') | null}
  */
 let fileModule = null;
+// This module follows an import that was running when the page was reloaded.
+if (sessionStorage.getItem('import')) void queueImport(() => import('../../shared/import/job.js'));
 
 /** @param {Event & {target: HTMLInputElement}} event */
 async function importFile(event) {

@@ -4,24 +4,11 @@ import { many } from '../../../shared/texts/en.js';
 /** @type {typeof import('./zh.js').default} */
 export default {
   importList: 'Import a list',
-  change: 'Change',
-  questions: {
-    sheet: 'Which sheet has the list?',
-    coordinates: 'Where are these points?',
-    datum: 'Which map do the coordinates come from?',
-  },
   answers: {
-    '*': 'All sheets',
-    wgs84: 'GPS or Tianditu (WGS 84)',
-    gcj02: 'Amap or Tencent (GCJ-02)',
-    bd09: 'Baidu (BD-09)',
     skip: 'Leave it out',
     once: 'Have one set of bins',
     each: 'Have a set of bins each',
   },
-  degrees: 'Degrees',
-  asWritten: 'as written',
-  swapped: 'columns swapped',
   changes: (added, changed, unchanged) => `${added} new, ${changed} changed, ${unchanged} unchanged`,
   newBins: (bins, sensors) => `New bins: ${bins}.${sensors ? ` Sensors: ${sensors}.` : ''} Nothing is retired.`,
   estimated: 'Missing weights and volumes are estimated from the names and fees. You can edit them afterwards.',
@@ -52,7 +39,6 @@ export default {
   schedule: 'Schedule',
   noSchedule: 'No schedule',
   problems: {
-    grid_needs_centre: 'The coordinates are projected. Set the city’s centre, or export them as WGS 84.',
     grid_unknown: 'The coordinates are in no known grid of this city. Export them as WGS 84.',
     too_large: 'One import takes 20,000 rows, 20,000 bins or 2,000 items. Split the file.',
   },

@@ -4,24 +4,11 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   importList: 'Importar uma lista',
-  change: 'Alterar',
-  questions: {
-    sheet: 'Que folha tem a lista?',
-    coordinates: 'Onde ficam estes pontos?',
-    datum: 'De que mapa vêm as coordenadas?',
-  },
   answers: {
-    '*': 'Todas as folhas',
-    wgs84: 'GPS ou Tianditu (WGS 84)',
-    gcj02: 'Amap ou Tencent (GCJ-02)',
-    bd09: 'Baidu (BD-09)',
     skip: 'Não importar',
     once: 'Têm um só conjunto de contentores',
     each: 'Têm um conjunto cada uma',
   },
-  degrees: 'Graus',
-  asWritten: 'como escrito',
-  swapped: 'colunas trocadas',
   changes: (added, changed, unchanged) => `${added} novos, ${changed} alterados, ${unchanged} iguais`,
   newBins: (bins, sensors) => `${bins} contentores novos${sensors ? ` e ${sensors} sensores` : ''}. Nada é desativado.`,
   estimated: 'Os pesos e volumes em falta são estimados pelos nomes e pelas taxas. Pode editá-los depois.',
@@ -52,7 +39,6 @@ export default {
   schedule: 'Frequência',
   noSchedule: 'Sem frequência',
   problems: {
-    grid_needs_centre: 'As coordenadas são projetadas. Defina o centro da cidade ou exporte-as em WGS 84.',
     grid_unknown: 'As coordenadas não estão em nenhum sistema conhecido desta cidade. Exporte-as em WGS 84.',
     too_large: 'Uma importação aceita 20 000 linhas, 20 000 contentores ou 2000 objetos. Divida o ficheiro.',
   },

@@ -30,7 +30,10 @@ const changes = ({ added, changed, unchanged }) =>
  * @returns {import('../../../shared/import/sheet.js').List<Result>}
  */
 const listOf = (kind, reload) => ({
-  send(choices, upload) {
+  service: 'recycling-service',
+  name: kind,
+  send(stated, upload) {
+    const choices = new URLSearchParams(stated);
     const answers = [...choices].filter(([key]) => !PARAMETERS.includes(key)).map(pair => pair.join('='));
     const query = new URLSearchParams([
       ...[...choices].filter(([key]) => PARAMETERS.includes(key)),
@@ -39,11 +42,6 @@ const listOf = (kind, reload) => ({
     return requestJson('POST', `/v1/recycling-imports/${kind}?${query}`, upload);
   },
   texts,
-  answerText({ parameter, options }, value) {
-    if (parameter !== 'coordinates') return undefined;
-    const grid = options.find(option => option.value === value)?.label;
-    return `${grid || texts.degrees} · ${value.endsWith('-swapped') ? texts.swapped : texts.asWritten}`;
-  },
   isAskedFirst: ({ parameter }) => ASKED_FIRST.includes(parameter),
   columns: texts.columns[kind],
   changes,

@@ -1,24 +1,11 @@
 /// Chinese texts. The other languages have the same keys.
 export default {
   importList: '导入清单',
-  change: '修改',
-  questions: {
-    sheet: '清单在哪个工作表？',
-    coordinates: '这些回收点在哪里？',
-    datum: '坐标取自哪种地图？',
-  },
   answers: {
-    '*': '全部工作表',
-    wgs84: 'GPS 或天地图（WGS 84）',
-    gcj02: '高德或腾讯地图（GCJ-02）',
-    bd09: '百度地图（BD-09）',
     skip: '不导入',
     once: '只算一组回收箱',
     each: '每行各算一组回收箱',
   },
-  degrees: '经纬度',
-  asWritten: '按表中顺序',
-  swapped: '两列对调',
   changes: (/** @type {string} */ added, /** @type {string} */ changed, /** @type {string} */ unchanged) =>
     `新增 ${added}，修改 ${changed}，不变 ${unchanged}`,
   newBins: (/** @type {string} */ bins, /** @type {string} */ sensors) =>
@@ -50,7 +37,6 @@ export default {
   schedule: '清运计划',
   noSchedule: '无清运计划',
   problems: {
-    grid_needs_centre: '这是投影坐标。请先设置城市中心，或把坐标导出为 WGS 84 经纬度。',
     grid_unknown: '无法识别这种投影坐标，或这些位置不在本市。请导出为 WGS 84 经纬度。',
     too_large: '一次最多导入 20,000 行、20,000 个回收箱或 2,000 种物品。请拆分文件。',
   },

@@ -167,7 +167,7 @@ class BranchesPageTest extends PageTest {
             keys.add(String.valueOf(request.header("Idempotency-Key")));
             return keys.size() == 1 ? Reply.problem(409, "idempotency_key_in_progress") : json(result);
         });
-        api.stub("GET /v1/chains/7/import-progress", "{'finishedBranches': 312}");
+        api.stub("GET /v1/services/store-service/import-jobs/*", "{'state': 'running', 'done': 312, 'total': 800}");
         Page page = open("/store/?view=catalogue", width, locale);
 
         upload(page);
@@ -176,6 +176,7 @@ class BranchesPageTest extends PageTest {
         page.locator("dialog button.go").click();
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("312");
         screenshot(page, "branches-catalogue-progress-" + locale);
+        api.stub("GET /v1/services/store-service/import-jobs/*", "{'state': 'finished', 'done': 800, 'total': 800}");
 
         assertThat(page.locator("tbody tr")).hasCount(2);
         screenshot(page, "branches-catalogue-result-" + locale);
@@ -188,7 +189,7 @@ class BranchesPageTest extends PageTest {
         api.stub(
                 "POST /v1/chains/7/import-trials", "{'branchCount': 800, 'accepted': 1, 'errors': [], 'branches': []}");
         platform.handlers.put("POST /v1/chains/7/imports", _ -> Reply.problem(409, "idempotency_key_in_progress"));
-        api.stub("GET /v1/chains/7/import-progress", "{'finishedBranches': 312}");
+        api.stub("GET /v1/services/store-service/import-jobs/*", "{'state': 'running', 'done': 312, 'total': 800}");
         Page page = open("/store/?view=catalogue", 390, "en-GB");
         upload(page);
         page.locator("dialog button.go").click();
@@ -196,10 +197,10 @@ class BranchesPageTest extends PageTest {
 
         page.reload();
 
-        assertThat(page.locator("main")).containsText("312 of 800");
+        assertThat(page.locator("body")).containsText("312 of 800");
         screenshot(page, "branches-catalogue-reloaded");
-        api.stub("GET /v1/chains/7/import-progress", "{'finishedBranches': 800}");
-        assertThat(page.locator("main")).containsText("800 of 800");
+        api.stub("GET /v1/services/store-service/import-jobs/*", "{'state': 'finished', 'done': 800, 'total': 800}");
+        assertThat(page.locator("body")).containsText("list.csv has been imported");
     }
 
     @Test

@@ -276,6 +276,10 @@ final class FakePlatform implements AutoCloseable {
             return handler.apply(request);
         }
         Function<Map<String, Object>, Object> stub = stubs.getOrDefault(request.toString(), stubs.get(withoutQuery));
+        if (stub == null) {
+            // A last segment `*` stands for a value that the page makes up.
+            stub = stubs.get(withoutQuery.replaceFirst("[^/]+$", "*"));
+        }
         return stub == null ? null : stub.apply(request.body());
     }
 

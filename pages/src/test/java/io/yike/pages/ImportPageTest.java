@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -108,6 +109,7 @@ class ImportPageTest extends PageTest {
 
         choose(card);
         assertThat(card).containsText("People 1.25");
+        screenshot(page, "import-population");
         card.getByText("Columns and format").click();
         card.getByLabel("Number format").selectOption("comma");
 
@@ -120,17 +122,64 @@ class ImportPageTest extends PageTest {
     }
 
     @Test
-    void spacesUseTheCitysDatumAndNameUnknownKinds() {
+    void spacesAskForTheirDatumAndNameUnknownKinds() {
         Page page = outlets("spaces");
-        respond("/v1/space-imports", _ -> """
-                {"added": 1, "known": 0, "unknownCategories": ["banco"], "reading": %s}""".formatted(reading("", "", "{\"name\": \"Quiosque\"}")));
+        respond("/v1/space-imports", query -> """
+                {"added": 1, "known": 0, "unknownCategories": ["banco"], "reading": %s, "questions": [
+                 {"parameter": "datum", %s "options": [{"value": "gcj02"}, {"value": "wgs84"}]}]}""".formatted(
+                reading("", "", "{\"name\": \"Quiosque\"}"), query.contains("datum=") ? "\"answer\": \"wgs84\"," : ""));
 
         choose(page.locator("main"));
+        press(page, "GPS or Tianditu (WGS 84)");
         assertThat(page.locator("main")).containsText("are ignored: banco");
-        press(page, "Add 1 space");
+        press(page, "Import 1 space");
 
         assertThat(page.getByText("1 space added")).isVisible();
         assertThat(uploads.getLast()).contains("datum=wgs84", "trial=false");
+    }
+
+    @Test
+    void aLostResponseIsFollowedUntilTheJobEndsAndTheFileIsNotSentAgain() {
+        Page page = outlets("spaces");
+        respond(
+                "/v1/space-imports",
+                query -> query.contains("trial=true")
+                        ? "{\"added\": 5, \"known\": 0, \"reading\": %s}".formatted(reading("", "", "{}"))
+                        : Reply.problem(503, "unavailable"));
+        AtomicReference<String> job = new AtomicReference<>("{'state': 'running', 'done': 2, 'total': 5}");
+        platform.stubs.put("GET /v1/services/city-service/import-jobs/*", _ -> json(job.get()));
+
+        choose(page.locator("main"));
+        press(page, "Import 5 spaces");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("2 of 5");
+        screenshot(page, "import-progress");
+        job.set("{'state': 'stopped', 'done': 3, 'total': 5}");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("did not finish");
+
+        job.set("{'state': 'finished', 'done': 5, 'total': 5, 'summary': {'added': 4, 'known': 1}}");
+        press(page, "Import 5 spaces");
+        assertThat(page.getByText("4 spaces added")).isVisible();
+        assertThat(uploads).filteredOn(upload -> upload.contains("trial=false")).hasSize(2);
+    }
+
+    @Test
+    void theNextFileWithTheSameHeadingsGetsTheSameAnswers() {
+        Page page = outlets("spaces");
+        respond("/v1/space-imports", query -> """
+                {"added": 1, "known": 0, "reading": %s, "questions": [{"parameter": "sheet", %s "options": [
+                 {"value": "Shops"}, {"value": "Kiosks"}]}]}""".formatted(
+                        reading("", "{\"heading\": \"name\"}", "{}"),
+                        query.contains("sheet=") ? "\"answer\": \"Kiosks\"," : ""));
+        choose(page.locator("main"));
+        press(page, "Kiosks");
+        press(page, "Import 1 space");
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+
+        choose(page.locator("main"));
+        press(page, "Import 1 space");
+
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        assertThat(uploads.getLast()).contains("trial=false", "sheet=Kiosks");
     }
 
     @Test
