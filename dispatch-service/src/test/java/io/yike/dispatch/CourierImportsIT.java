@@ -159,6 +159,15 @@ class CourierImportsIT extends Journey {
                     .listOfRows();
         }
 
+        @Test
+        void thePreviewShowsACorrectionThatStays() {
+            upload(false, lines());
+            decideByHand();
+
+            assertThat(upload(true, lines()).text("/reading/sampleRows/0/values/phone"))
+                    .isEqualTo("+8613800006009");
+        }
+
         @Override
         public void decideByHand() {
             database.sql(

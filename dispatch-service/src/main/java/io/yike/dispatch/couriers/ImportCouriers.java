@@ -49,6 +49,7 @@ public class ImportCouriers {
 
     /// An accepted row.
     ///
+    /// @param listed the values that the courier has afterwards
     /// @param courierId null for a new courier in a dry run
     public record Imported(
             long line,
@@ -111,7 +112,7 @@ public class ImportCouriers {
                     Optional.ofNullable(result.courierId())
                             .ifPresent(id -> earlier.remember(key(listed), id, listed.values()));
                     imported.add(result);
-                    file.used(row.getKey(), listed::values);
+                    file.used(row.getKey(), result.listed()::values);
                 } catch (UnusableRow unusable) {
                     file.skip(row.getKey(), unusable.reason());
                 }
@@ -207,7 +208,14 @@ public class ImportCouriers {
             boolean isChanged = !changes.isEmpty()
                     && (file.isDryRun()
                             || couriers.edit(edited(before, listed, changes)).isPresent());
-            return new Imported(line, listed, isChanged ? RowEffect.CHANGED : RowEffect.UNCHANGED, before.id());
+            Courier after = isChanged ? edited(before, listed, changes) : before;
+            ListedCourier stored = new ListedCourier(
+                    after.name(),
+                    after.phone(),
+                    listed.vehicle() == null ? null : after.equipment().vehicle(),
+                    listed.capacity() == null ? null : after.capacity(),
+                    listed.coolBox() == null ? null : after.equipment().coolBox());
+            return new Imported(line, stored, isChanged ? RowEffect.CHANGED : RowEffect.UNCHANGED, before.id());
         }
     }
 
