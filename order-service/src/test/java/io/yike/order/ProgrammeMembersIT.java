@@ -388,6 +388,25 @@ class ProgrammeMembersIT extends ProgrammeJourney {
             return List.of("name,household,subsidy", "Ana Silva,3-201,7.50", "Rui Costa,5-102,4");
         }
 
+        @Test
+        void aMemberWhomAFileRemovedStaysAwayAfterALaterRemovalByHand() {
+            upload(false, lines());
+            String rui = "/v1/programmes/" + programmeId + "/members/"
+                    + member(programmeId, "Rui Costa").path("residentId").asString();
+            expect(
+                    200,
+                    client().post(
+                                    path(false) + "&removeAbsent=true",
+                                    String.join("\n", lines().subList(0, 2)),
+                                    "text/csv"));
+            expect(200, client().put(rui, Map.of("name", "Rui Costa", "household", "5-102")));
+            expect(204, client().delete(rui));
+
+            upload(false, lines());
+
+            assertThat(byName(programmeId)).containsOnlyKeys("Ana Silva");
+        }
+
         @Override
         public List<String> values() {
             return List.of("7.50", "8.25");

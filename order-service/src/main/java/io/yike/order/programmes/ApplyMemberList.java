@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /// Adds and changes a programme's members as the rows of a list say.
 @Component
@@ -63,6 +64,17 @@ public class ApplyMemberList {
     public void removeAbsent(UUID programmeId, List<Member> absent, EarlierImports earlier) {
         editMembers.remove(programmeId, absent);
         absent.forEach(member -> earlier.remember(member.id().toString(), member.id(), Map.of(LISTED, "")));
+    }
+
+    /// Removes a member by hand. An old file does not bring them back, even if another file once removed them.
+    @Transactional
+    public void removeByHand(UUID programmeId, Member member, EarlierImports earlier) {
+        editMembers.remove(programmeId, List.of(member));
+        earlier.loadOnly(List.of(member.id().toString()));
+        if (earlier.knows(member.id())) {
+            earlier.remember(member.id().toString(), Map.of(LISTED, YES));
+            earlier.save();
+        }
     }
 
     /// Drops the ids of erased residents. Their orders are kept under those ids, and must not get a name again.

@@ -6,8 +6,10 @@ import io.yike.facts.CityFacts;
 import io.yike.order.programmes.ApplyMemberList;
 import io.yike.order.programmes.ApplyMemberList.Applied;
 import io.yike.order.programmes.domain.ListedMember;
+import io.yike.order.programmes.domain.Member;
 import io.yike.order.wire.Wire;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.FileQuestions;
 import io.yike.tables.lists.ListImports;
 import io.yike.tables.lists.Upload;
 import io.yike.tables.wire.TableReadings;
@@ -38,8 +40,17 @@ class ImportMembers {
         return lists.receive(body, upload -> ResponseEntity.ok(run(programmeId, upload, removeAbsent)));
     }
 
+    void removeByHand(UUID programmeId, Member member) {
+        applyList.removeByHand(
+                programmeId, member, lists.earlier(listOf(programmeId), new FileQuestions(Map.of(), false)));
+    }
+
+    private static String listOf(UUID programmeId) {
+        return "members " + programmeId;
+    }
+
     private MemberImportJson run(UUID programmeId, Upload upload, boolean removeAbsent) {
-        return lists.run(MemberColumns.LAYOUT, "members " + programmeId, upload, (file, earlier) -> {
+        return lists.run(MemberColumns.LAYOUT, listOf(programmeId), upload, (file, earlier) -> {
             Map<TableRow, ListedMember> rows = new MemberColumns(city, file.table()).read(file);
             Map<String, UUID> accountsByPhone = accounts.byPhone(rows.values().stream()
                     .flatMap(member -> Stream.ofNullable(member.phone()))

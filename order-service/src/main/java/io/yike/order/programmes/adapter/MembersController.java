@@ -116,7 +116,7 @@ class MembersController implements ProgrammeMembersApi {
     @Override
     public ResponseEntity<Void> removeProgrammeMember(UUID programmeId, UUID residentId) {
         UUID id = access.get(programmeId).id();
-        editMembers.remove(id, List.of(member(id, residentId)));
+        importMembers.removeByHand(id, member(id, residentId));
         return ResponseEntity.noContent().build();
     }
 
