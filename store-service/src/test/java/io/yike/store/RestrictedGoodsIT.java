@@ -314,7 +314,7 @@ class RestrictedGoodsIT {
                 .isEqualTo("goods/box/gold");
         String file = "sku,name,price,category\nnew,New,100,Lotto\nrot,Rot,900,Kiosk\n";
         assertThat(city.pos(store)
-                        .post(path + "/import-trials?priceUnit=minor", file, "text/csv")
+                        .post(path + "/import-trials?priceUnit=minor&existing=replace", file, "text/csv")
                         .json()
                         .at("/changes/categories"))
                 .extracting(category -> category.path("name").asString() + ":" + category.has("answered"))

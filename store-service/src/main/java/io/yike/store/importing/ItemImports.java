@@ -175,11 +175,12 @@ public class ItemImports {
                 .optional();
     }
 
-    /// Whether the store has an item that no table with this name has set.
+    /// Whether the store has an item that no table with this name has set. As a join, the query would take
+    /// quadratic time while the statistics date from before a large import.
     boolean hasItemsWithoutImport(UUID storeId, String list) {
         return jdbc.sql("""
-                        SELECT EXISTS (SELECT FROM item WHERE store_id = :store AND NOT EXISTS (
-                            SELECT FROM imported_record WHERE list = :list AND record_id = sku COLLATE "default"))""")
+                        SELECT EXISTS (SELECT sku COLLATE "default" FROM item WHERE store_id = :store
+                                       EXCEPT SELECT record_id FROM imported_record WHERE list = :list)""")
                 .param("store", storeId)
                 .param("list", list)
                 .query(Boolean.class)
