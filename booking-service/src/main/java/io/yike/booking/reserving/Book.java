@@ -304,12 +304,13 @@ public class Book {
     }
 
     /// Returns the resident's charges for this time at the current prices; null if it is free.
-    @Nullable Charges charges(List<RequestedResource> lines, Span span, ZoneId zone, @Nullable UUID residentId) {
+    public @Nullable Charges charges(List<RequestedResource> lines, Span span, ZoneId zone, @Nullable UUID residentId) {
         return tariff(lines, zone, residentId).apply(span);
     }
 
     /// Like [#charges(List, Span, ZoneId, UUID)], for any number of times.
-    Function<Span, @Nullable Charges> tariff(List<RequestedResource> lines, ZoneId zone, @Nullable UUID residentId) {
+    public Function<Span, @Nullable Charges> tariff(
+            List<RequestedResource> lines, ZoneId zone, @Nullable UUID residentId) {
         Set<String> groups = lines.isEmpty() || residentId == null
                 ? Set.of()
                 : facilities.groupsOf(lines.getFirst().resource().facilityId(), residentId);

@@ -146,7 +146,7 @@ public class BookingConsequences {
     }
 
     /// Sets the deadlines of a booking that has started: its end, unless it is overdue, and a loan's next reminder.
-    void scheduleEnd(Booking booking, boolean isLoan) {
+    public void scheduleEnd(Booking booking, boolean isLoan) {
         String id = booking.id().toString();
         if (booking.state() instanceof InUse) {
             deadlines.set(END, id, booking.span().end());
@@ -182,7 +182,7 @@ public class BookingConsequences {
 
     /// Releases the payments that a lower fee no longer needs. A booking that was unpaid and is now free gets its
     /// code.
-    void afterWaiver(Booking booking) {
+    public void afterWaiver(Booking booking) {
         if (booking.state() instanceof Confirmed || booking.state() instanceof Requested) {
             releaseSurplus(booking);
         }
@@ -250,7 +250,7 @@ public class BookingConsequences {
     }
 
     /// Issues the access codes of a facility's paid bookings that have none.
-    void issueCodes(UUID facilityId, List<Booking> paid) {
+    public void issueCodes(UUID facilityId, List<Booking> paid) {
         Map<UUID, Span> validities = paid.stream()
                 .collect(Collectors.toMap(
                         Booking::id, booking -> booking.span().widened(settings.codeBefore(), Duration.ZERO)));

@@ -5,6 +5,7 @@ import io.yike.booking.payments.Purpose;
 import io.yike.booking.payments.RefundParts;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingEvent;
+import io.yike.booking.reserving.refunds.PlanRefund;
 import io.yike.contracts.event.AccountBookingAdjusted;
 import io.yike.contracts.event.BookedLine;
 import io.yike.contracts.event.BookingChanged;
@@ -60,7 +61,7 @@ public class BookingNotices {
                         .visit(booking.isVisit() ? true : null)));
     }
 
-    void publishRefunded(UUID bookingId, RefundParts.BookingRefund refund) {
+    public void publishRefunded(UUID bookingId, RefundParts.BookingRefund refund) {
         RefundParts.RefundPart first = refund.parts().getFirst();
         Booking booking = bookings.incrementVersion(bookingId);
         outbox.append(new OutgoingEvent(

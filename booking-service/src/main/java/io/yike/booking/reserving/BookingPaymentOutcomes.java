@@ -9,6 +9,7 @@ import io.yike.booking.payments.SettlePayments;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Charges;
+import io.yike.booking.reserving.refunds.RefundBooking;
 import io.yike.kit.id.Ids;
 import io.yike.kit.time.Span;
 import io.yike.payments.Money;

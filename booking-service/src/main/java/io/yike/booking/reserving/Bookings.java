@@ -94,7 +94,7 @@ public class Bookings {
     }
 
     /// Locks the bookings in id order until the transaction ends.
-    void lockAll(Collection<UUID> bookingIds) {
+    public void lockAll(Collection<UUID> bookingIds) {
         jdbc.sql("select id from booking where id = any(:ids) order by id for no key update")
                 .param("ids", bookingIds.toArray(UUID[]::new))
                 .query(UUID.class)
@@ -207,15 +207,15 @@ public class Bookings {
     /// A new booking with the steps that it has taken, the first of which holds or offers it.
     ///
     /// @param isByDays whether it is a loan that was booked by its first day
-    record NewBooking(List<Decision.Changed> steps, boolean isByDays) {
+    public record NewBooking(List<Decision.Changed> steps, boolean isByDays) {
 
-        Booking booking() {
+        public Booking booking() {
             return steps.getLast().booking();
         }
     }
 
     /// Inserts new bookings in their last state, and publishes each of their steps.
-    void add(List<NewBooking> added) {
+    public void add(List<NewBooking> added) {
         jdbc.sql("""
                         with added as (
                             select * from json_to_recordset(:rows::json) as added (id uuid, "facilityId" uuid,

@@ -12,6 +12,7 @@ import io.yike.booking.reserving.domain.CancellationReason;
 import io.yike.booking.reserving.domain.CorrectionKind;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.booking.reserving.domain.PriceLimit;
+import io.yike.booking.reserving.refunds.RefundBooking;
 import io.yike.booking.visits.Visits;
 import io.yike.booking.visits.domain.Visit;
 import io.yike.payments.Money;

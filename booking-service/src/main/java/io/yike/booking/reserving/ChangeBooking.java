@@ -27,7 +27,7 @@ public class ChangeBooking {
         NO_SHOW_DEADLINE,
         OTHER;
 
-        static Cause of(boolean byKeeper) {
+        public static Cause of(boolean byKeeper) {
             return byKeeper ? KEEPER : OTHER;
         }
     }

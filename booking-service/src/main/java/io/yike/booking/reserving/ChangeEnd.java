@@ -126,7 +126,7 @@ public class ChangeEnd {
     }
 
     /// Extends a locked booking to the end of `changed`, which the caller has checked against the rules.
-    Decision extend(
+    public Decision extend(
             Booking booking,
             Booking changed,
             List<RequestedResource> lines,
@@ -153,7 +153,7 @@ public class ChangeEnd {
     }
 
     /// Returns the price of the time until a later end, or empty if it costs nothing.
-    Optional<Money> extraFee(Booking booking, List<RequestedResource> lines, Instant end) {
+    public Optional<Money> extraFee(Booking booking, List<RequestedResource> lines, Instant end) {
         return book.extraFee(
                 linesInUse(booking, lines),
                 new Span(booking.span().start(), bookings.paidUntil(booking.id())),
@@ -163,13 +163,13 @@ public class ChangeEnd {
     }
 
     /// Whether the booking can keep its units until a later end. It locks them.
-    boolean hasUnitsUntil(Booking booking, List<RequestedResource> lines, Instant end) {
+    public boolean hasUnitsUntil(Booking booking, List<RequestedResource> lines, Instant end) {
         return planClaims(lines, booking, end, true).isPresent();
     }
 
     /// Returns the terms of a loan's tools that are still out: the fewest days and renewals. Empty unless all of them
     /// count in days.
-    Optional<LoanTerms> loanTerms(Booking booking, List<RequestedResource> lines) {
+    public Optional<LoanTerms> loanTerms(Booking booking, List<RequestedResource> lines) {
         List<RequestedResource> inUse = linesInUse(booking, lines);
         List<LoanTerms> terms = inUse.stream()
                 .flatMap(line ->
@@ -182,7 +182,7 @@ public class ChangeEnd {
     }
 
     /// Returns the end that a renewal gives the booking now; empty if it does not count in days.
-    Optional<Instant> renewedEnd(Booking booking, List<RequestedResource> lines) {
+    public Optional<Instant> renewedEnd(Booking booking, List<RequestedResource> lines) {
         return loanTerms(booking, lines)
                 .map(terms -> LoanCalendar.of(
                                 facilities.find(booking.facilityId()).orElseThrow())

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 
 /// Checks a booking against the fair-use rules. The caller must have locked the resident's usage and the units.
 @Component
-class CheckFairUse {
+public class CheckFairUse {
 
     private final ResidentUsage usage;
     private final Resources resources;
@@ -43,7 +43,7 @@ class CheckFairUse {
     /// @param units the usable units by resource; a room without parts has one
     /// @param groups the resident's groups at the facility
     /// @param except the booking that is being moved and so does not count, or null
-    record Candidate(
+    public record Candidate(
             Facility facility,
             List<RequestedResource> lines,
             Map<UUID, List<UUID>> units,
@@ -53,7 +53,7 @@ class CheckFairUse {
             @Nullable UUID except) {}
 
     /// Returns the first rule that is violated, or empty if the booking is allowed.
-    Optional<Violation> findViolation(Candidate candidate) {
+    public Optional<Violation> findViolation(Candidate candidate) {
         Instant now = clock.instant();
         FairLimits limits = candidate.facility().limits();
         Span week = FairUse.week(candidate.span().start(), candidate.facility().zone());
@@ -105,7 +105,7 @@ class CheckFairUse {
     }
 
     /// Checks the time that an extension adds. The other rules apply only to the start of a booking.
-    Optional<Violation> findExtensionViolation(
+    public Optional<Violation> findExtensionViolation(
             Facility facility, List<RequestedResource> lines, Booking booking, Instant end) {
         Span added = new Span(booking.span().end(), end);
         Candidate candidate =

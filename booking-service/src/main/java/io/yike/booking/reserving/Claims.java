@@ -85,7 +85,7 @@ public class Claims {
     }
 
     /// Returns a handed-out claim that is not stored yet as [#active] will return it.
-    static Claim asActive(Claim out, Instant due, Instant now, Instant backAt) {
+    public static Claim asActive(Claim out, Instant due, Instant now, Instant backAt) {
         return lastingUntil(pinIfEnded(out, now, backAt), due);
     }
 
@@ -247,14 +247,14 @@ public class Claims {
     /// A claim whose unit is handed out.
     ///
     /// @param id the id of the hand-over
-    record HandOut(UUID id, Claim claim, Instant at) {}
+    public record HandOut(UUID id, Claim claim, Instant at) {}
 
     /// Records that the claim's unit is handed out.
     public void handOut(UUID handoverId, Claim claim, Instant now, String actor) {
         handOut(List.of(new HandOut(handoverId, claim, now)), actor);
     }
 
-    void handOut(List<HandOut> all, String actor) {
+    public void handOut(List<HandOut> all, String actor) {
         jdbc.sql("""
                         with given as (
                             select * from unnest(:ids::uuid[], :claims::uuid[], :bookings::uuid[], :units::uuid[],

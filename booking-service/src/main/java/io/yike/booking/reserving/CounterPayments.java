@@ -107,7 +107,7 @@ public class CounterPayments {
 
     /// Records the fee and the deposit of a locked booking as held. This happens in the caller's transaction, so
     /// that the keeper can hand out with the next request.
-    void receive(Booking booking, Charges charges) {
+    public void receive(Booking booking, Charges charges) {
         for (Purpose purpose : Purpose.values()) {
             Money amount = purpose == Purpose.FEE ? charges.fee() : charges.deposit();
             if (amount.isPositive()) {

@@ -29,7 +29,7 @@ public class Loans {
         return !byDays(List.of(bookingId)).isEmpty();
     }
 
-    int renewals(UUID bookingId) {
+    public int renewals(UUID bookingId) {
         return jdbc.sql("select renewals from booking where id = :id")
                 .param("id", bookingId)
                 .query(Row.to(row -> row.integer("renewals")))

@@ -12,6 +12,7 @@ import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Charges;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.booking.reserving.domain.PriceLimit;
+import io.yike.booking.reserving.refunds.RefundBooking;
 import io.yike.kit.time.Span;
 import io.yike.payments.PaymentState;
 import io.yike.payments.steps.Payments;

@@ -1,4 +1,4 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.lending;
 
 import io.yike.booking.BookingSettings;
 import io.yike.booking.availability.FindFreeTimes;
@@ -11,6 +11,13 @@ import io.yike.booking.facilities.domain.Borrower;
 import io.yike.booking.facilities.domain.Facility;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Rules;
+import io.yike.booking.reserving.Book;
+import io.yike.booking.reserving.BookingConsequences;
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.CheckFairUse;
+import io.yike.booking.reserving.Claims;
+import io.yike.booking.reserving.CounterPayments;
+import io.yike.booking.reserving.ReassignUnits;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingEvent;
 import io.yike.booking.reserving.domain.BookingRefusal;

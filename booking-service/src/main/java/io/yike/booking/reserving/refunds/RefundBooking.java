@@ -1,4 +1,4 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.refunds;
 
 import io.yike.booking.facilities.Facilities;
 import io.yike.booking.payments.CashRefunds;
@@ -10,6 +10,9 @@ import io.yike.booking.payments.RefundParts.BookingRefund;
 import io.yike.booking.payments.RefundParts.RefundPart;
 import io.yike.booking.payments.RefundParts.Status;
 import io.yike.booking.payments.RefundParts.Way;
+import io.yike.booking.reserving.BookingConsequences;
+import io.yike.booking.reserving.BookingNotices;
+import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Charges;
@@ -106,7 +109,7 @@ public class RefundBooking {
     /// Gives back the price of the time that staff take from a started booking.
     ///
     /// @param before the booking with its former end
-    void giveBackTime(Booking before, Instant end, String actor) {
+    public void giveBackTime(Booking before, Instant end, String actor) {
         Charges charges = before.charges();
         if (charges != null) {
             Charges.Change change = afterRefunds(before).cutShortAt(end);
@@ -169,7 +172,7 @@ public class RefundBooking {
     }
 
     /// Starts the next refund of each payment that is ready for one.
-    void startWaitingParts(UUID bookingId) {
+    public void startWaitingParts(UUID bookingId) {
         List<RefundPart> waiting = waitingParts(bookingId);
         if (waiting.isEmpty()) {
             return;
@@ -190,7 +193,7 @@ public class RefundBooking {
     /// Posts a part that has taken effect. Its bearer is debited, and the party that pays the resident is credited.
     ///
     /// @param holder the ledger account that received the payment
-    void paid(UUID partId, String holder, Instant at) {
+    public void paid(UUID partId, String holder, Instant at) {
         RefundPart part = parts.finish(partId, Status.DONE);
         Booking booking = bookings.find(part.bookingId()).orElseThrow();
         boolean isCash = part.way() == Way.CASH;
@@ -217,14 +220,14 @@ public class RefundBooking {
     }
 
     /// Ends a part that the provider has refused. Its amount can be refunded again.
-    void refused(UUID partId) {
+    public void refused(UUID partId) {
         RefundPart part = parts.finish(partId, Status.FAILED);
         publishIfDone(part.bookingId(), part.refundId());
         startWaitingParts(part.bookingId());
     }
 
     /// Ends the parts that waited for a capture which the provider has refused.
-    void captureRefused(Payment payment) {
+    public void captureRefused(Payment payment) {
         waitingParts(payment.bookingId()).stream()
                 .filter(part -> payment.id().equals(part.paymentId()))
                 .forEach(part -> refused(part.id()));

@@ -1,4 +1,4 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.lending;
 
 import io.yike.booking.BookingSettings;
 import io.yike.booking.availability.FindFreeTimes;
@@ -13,6 +13,7 @@ import io.yike.booking.facilities.domain.Facility;
 import io.yike.booking.facilities.domain.LoanTerms;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Rules;
+import io.yike.booking.reserving.Book;
 import io.yike.booking.reserving.domain.Charges;
 import io.yike.kit.time.Span;
 import java.time.Clock;

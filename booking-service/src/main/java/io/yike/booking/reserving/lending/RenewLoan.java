@@ -1,9 +1,16 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.lending;
 
 import io.yike.booking.availability.FindFreeTimes.RequestedResource;
 import io.yike.booking.facilities.Facilities;
 import io.yike.booking.facilities.domain.Facility;
 import io.yike.booking.facilities.domain.LoanTerms;
+import io.yike.booking.reserving.Book;
+import io.yike.booking.reserving.Bookings;
+import io.yike.booking.reserving.ChangeBooking;
+import io.yike.booking.reserving.ChangeEnd;
+import io.yike.booking.reserving.CheckFairUse;
+import io.yike.booking.reserving.FreedTimes;
+import io.yike.booking.reserving.Loans;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal;
 import io.yike.booking.reserving.domain.BookingState;

@@ -1,4 +1,4 @@
-package io.yike.booking.reserving;
+package io.yike.booking.reserving.refunds;
 
 import io.yike.booking.BookingSettings;
 import io.yike.booking.payments.CashRefunds;
@@ -10,6 +10,7 @@ import io.yike.booking.payments.RefundParts.Bearer;
 import io.yike.booking.payments.RefundParts.RefundPart;
 import io.yike.booking.payments.RefundParts.Status;
 import io.yike.booking.payments.RefundParts.Way;
+import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Charges;
