@@ -17,7 +17,7 @@ erased:
     correctBooking: [note]
     createSeries: [booking.residentName, booking.sign, booking.visit.address, booking.visit.note]
     refuseSeries: [note]
-    joinWaitingList: [sign]
+    joinWaitingList: [residentName, sign]
     departForVisit: [workerName]
     takeBack: [units.missingParts, units.note]
   city-service:

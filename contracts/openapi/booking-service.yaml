@@ -1434,7 +1434,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Unit'}
-              example: {unitId: 01937f40-0000-7000-8000-0000000000b1, resourceId: 01937f40-0000-7000-8000-0000000000a1, code: DRILL-07, condition: good, retired: false}
+              example: {unitId: 01937f40-0000-7000-8000-0000000000b1, resourceId: 01937f40-0000-7000-8000-0000000000a1, code: DRILL-07, condition: good, retired: false, status: on_shelf}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -1466,7 +1466,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Unit'}
-              example: {unitId: 01937f40-0000-7000-8000-0000000000b1, resourceId: 01937f40-0000-7000-8000-0000000000a1, code: DRILL-07, condition: good, retired: false}
+              example: {unitId: 01937f40-0000-7000-8000-0000000000b1, resourceId: 01937f40-0000-7000-8000-0000000000a1, code: DRILL-07, condition: good, retired: false, status: on_shelf}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
@@ -1768,7 +1768,7 @@ paths:
       description: |-
         A booking with a price requires a payment. Its fee and deposit are authorised asynchronously; until then the booking stays `held`, with `payments` in progress. If the payment is declined, another can be tried until the hold expires. Repeating the request on a confirmed or requested booking returns the same response. Confirmation by a keeper includes approval, and only a keeper can accept cash. After a change of time was refused, there is nothing to approve until a change is requested again (`booking_not_requested`).
         With `payment.checkout`, the payments stay `pending` until a checkout is paid or the hold expires. Confirming with another method before that replaces them.
-        In a city without a payment provider and without checkouts, `payAtCounter` confirms the booking unpaid, and `dueAtCounter` of the booking is its fee plus its deposit. The keeper records the cash by confirming again with the method `cash`. Until then the booking has no access code, cannot be handed out, and is cancelled free of charge.
+        Where the booking has `canPayAtCounter`, `payAtCounter` confirms the booking unpaid, and `dueAtCounter` of the booking is its fee plus its deposit. The keeper records the cash by confirming again with the method `cash`. Until then the booking has no access code, cannot be handed out, and is cancelled free of charge.
       requestBody:
         required: false
         content:
@@ -4217,7 +4217,7 @@ components:
               value: {type: 'urn:yike:problem:unit_unknown', title: The unit is not part of this booking, status: 422, code: unit_unknown}
     BorrowerConflict:
       description: |-
-        `member_number_taken`: another borrower has this member number. `borrower_linked`: the record is linked to an account. `borrower_has_loans`: the borrower has not returned everything. `bookings_affected`: the erasure would cancel more than `cancelsAtMost`; the field problem `bookings_now` has their number. `idempotency_key_in_progress`: a request with this Idempotency-Key is in progress.
+        `member_number_taken`: another borrower has this member number. `borrower_linked`: the record is linked to an account. `borrower_has_loans`: the borrower has not returned everything. `borrower_is_owed_cash`: the facility holds a deposit, a refund or the cash for an upcoming booking; cancel such a booking, and pay the cash back. `bookings_affected`: the erasure would cancel more than `cancelsAtMost`; the field problem `bookings_now` has their number. `idempotency_key_in_progress`: a request with this Idempotency-Key is in progress.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -4228,6 +4228,8 @@ components:
               value: {type: 'urn:yike:problem:borrower_linked', title: The record is linked to an account, status: 409, code: borrower_linked}
             bookings_affected:
               value: {type: 'urn:yike:problem:bookings_affected', title: The request would end more bookings than cancelsAtMost, status: 409, code: bookings_affected, fields: [{field: cancelsAtMost, code: bookings_now, message: '1'}]}
+            borrower_is_owed_cash:
+              value: {type: 'urn:yike:problem:borrower_is_owed_cash', title: The facility owes the borrower cash, status: 409, code: borrower_is_owed_cash}
             borrower_has_loans:
               value: {type: 'urn:yike:problem:borrower_has_loans', title: The borrower has not returned everything, status: 409, code: borrower_has_loans}
             idempotency_key_in_progress:
@@ -4263,7 +4265,7 @@ components:
               value: {type: 'urn:yike:problem:name_differs', title: The record has another name, status: 422, code: name_differs}
     DeskLoanConflict:
       description: |-
-        `unit_is_out`: the unit has not been returned yet. `unit_needed`: another booking needs the unit. `unit_out_of_service`: the unit is damaged or retired. `price_differs`: the price is higher than agreed; the field problem `costs_now` has it. `member_number_taken`: another borrower has this member number. `idempotency_key_in_progress`: a request with this Idempotency-Key is in progress.
+        `unit_is_out`: the unit has not been returned yet. `unit_needed`: another booking needs the unit. `unit_out_of_service`: the unit is damaged or retired. `reserved_already`: the borrower has reserved the tool for a part of this time. Hand out the booking in the field problem `booking_id`, or send `besidesReservation`. `borrower_exists`: a record has this phone number or name, or the name is its member number or phone number. Send one of the field problems `resident_id` as `residentId`, or send `newBorrower`. `price_differs`: the price is higher than agreed; the field problem `costs_now` has it. `member_number_taken`: another borrower has this member number. `idempotency_key_in_progress`: a request with this Idempotency-Key is in progress.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -4272,6 +4274,10 @@ components:
               value: {type: 'urn:yike:problem:unit_is_out', title: The unit has not been returned yet, status: 409, code: unit_is_out}
             unit_needed:
               value: {type: 'urn:yike:problem:unit_needed', title: Another booking needs the unit, status: 409, code: unit_needed}
+            reserved_already:
+              value: {type: 'urn:yike:problem:reserved_already', title: The borrower has reserved this tool, status: 409, code: reserved_already, fields: [{field: besidesReservation, code: booking_id, message: 01937f40-0000-7000-8000-0000000000c1}]}
+            borrower_exists:
+              value: {type: 'urn:yike:problem:borrower_exists', title: The person may have a record already, status: 409, code: borrower_exists, fields: [{field: newBorrower, code: resident_id, message: 01937f40-0000-7000-8000-0000000000d2}]}
             unit_out_of_service:
               value: {type: 'urn:yike:problem:unit_out_of_service', title: The unit is damaged or retired, status: 409, code: unit_out_of_service}
             price_differs:
@@ -4988,13 +4994,27 @@ components:
         lost: {type: boolean, description: 'With `retired`: the unit is lost or beyond repair, and is retired even if bookings need it. Default: false.'}
     Unit:
       type: object
-      required: [unitId, resourceId, code, condition, retired]
+      required: [unitId, resourceId, code, condition, retired, status]
       properties:
         unitId: {type: string, format: uuid, description: The ID of the unit.}
         resourceId: {type: string, format: uuid, description: The ID of the resource.}
         code: {type: string, description: The code on the unit's label.}
         condition: {$ref: '#/components/schemas/Condition'}
         retired: {type: boolean, description: Whether the unit is out of service.}
+        status: {$ref: '#/components/schemas/UnitStatus'}
+        holder: {$ref: '#/components/schemas/UnitHolder', description: Who has a unit that is `out` or `overdue`. Only for the facility's keepers and for operators.}
+        bookableFrom: {type: string, format: date-time, description: 'For an overdue tool: the earliest start of a new booking that counts on this unit. It moves on until the unit is back.'}
+    UnitStatus:
+      type: string
+      description: 'Where the unit is now. `out` and `overdue`: it is handed out, whatever its condition. `lost`: it was retired as lost. More may be added.'
+      enum: [on_shelf, out, overdue, damaged, lost, retired]
+    UnitHolder:
+      type: object
+      required: [bookingId, due]
+      properties:
+        bookingId: {type: string, format: uuid, description: The booking for which the unit is handed out.}
+        residentName: {type: string, description: 'The resident''s name, if one was given.'}
+        due: {type: string, format: date-time, description: When the unit is due back.}
     Availability:
       type: object
       required: [resourceId, zone, free]
@@ -5091,7 +5111,7 @@ components:
         perDay: {$ref: '#/components/schemas/Price', description: 'The price per loan day. The day of the start counts, and the day of the return does not. A booking within one day counts as one.'}
         days: {type: array, maxItems: 7, items: {type: string, pattern: '^(monday|tuesday|wednesday|thursday|friday|saturday|sunday)$'}, description: 'The weekdays, such as `saturday`. Default: every day.'}
         from: {$ref: '#/components/schemas/ClockTime', description: 'The time of day from which it applies. Requires `to` and `perHour`. Default: all day.'}
-        to: {$ref: '#/components/schemas/ClockTime', description: 'The time of day until which it applies. If it is before `from`, the rate applies before `to` and after `from` on each of its days.'}
+        to: {$ref: '#/components/schemas/ClockTime', description: 'The time of day until which it applies. If it is before `from`, the rate begins on each of its days and ends on the next.'}
         group: {$ref: '#/components/schemas/Group', description: 'The group whose members pay it. Default: all residents.'}
     Pricing:
       type: object
@@ -5175,7 +5195,7 @@ components:
         reason: {$ref: '#/components/schemas/BookingCancellationReason', description: 'Why staff cancel. The resident reads it. It is ignored for other callers, and for a booking that has started. Default: none.'}
     BookingCancellationReason:
       type: string
-      description: '`resident_asked`: the resident asked for it. `not_usable`: the room or item cannot be used. `needed_otherwise`: the time is needed for something else. `no_staff`: no staff are available. More may be added.'
+      description: '`resident_asked`: the resident asked for it. `not_usable`: the room or item cannot be used. `needed_otherwise`: the time is needed for something else. `no_staff`: no staff are available. These three also add the time to the `blackouts` of the booking''s rooms. More may be added.'
       enum: [resident_asked, not_usable, needed_otherwise, no_staff, other]
     CancellationTerms:
       type: object
@@ -5586,10 +5606,11 @@ components:
         seriesId: {type: string, format: uuid, description: The series that the booking belongs to.}
         charges: {$ref: '#/components/schemas/Charges', description: The fee and the deposit. Absent for a free booking.}
         payments: {type: array, items: {$ref: '#/components/schemas/BookingPayment'}, description: The payments of the fee and the deposit.}
-        canPayAtCounter: {type: boolean, description: 'True on a held booking with a price, if it is a visit, or if the city has no token provider and the facility takes no checkouts. Otherwise absent.'}
+        canPayAtCounter: {type: boolean, description: 'True on a held booking with a price, if it is a visit, or if the city has no token provider and the facility takes no checkouts. For a keeper, also if it was booked on behalf of the resident. Otherwise absent.'}
         dueAtCounter: {$ref: '#/components/schemas/Price', description: 'The fee plus the deposit, which the resident still has to pay to the keeper.'}
         byDays: {type: boolean, description: 'True for a loan that was booked by its first day. It can be collected until closing time, and moved to the times of `listLoanDaysForMove`. Default: false.'}
         movedByKeeper: {type: boolean, description: 'True if the keeper, not the resident, chose the present time. Cancelling or missing it then costs nothing and does not count as a no-show. Default: false.'}
+        delayed: {type: boolean, description: 'True while an upcoming booking has no unit, because units are overdue, damaged or lost. Cancelling or missing it costs nothing. Absent otherwise.'}
         relocated: {type: boolean, description: 'True if the facility moved after the booking was made and before it began. Cancelling or missing it then costs nothing. Absent otherwise.'}
         kept: {$ref: '#/components/schemas/Price', description: The part of the fee that the facility keeps.}
         version: {type: integer, format: int64, minimum: 1, description: Increases with each change.}
@@ -5623,7 +5644,7 @@ components:
       properties:
         seriesId: {type: string, format: uuid, description: The ID of the series.}
         occurrences: {type: array, items: {$ref: '#/components/schemas/Occurrence'}, description: The occurrences of the series.}
-        due: {$ref: '#/components/schemas/Price', description: 'The fees and deposits of the held occurrences, which `confirmSeries` pays. Absent if nothing is due, and in the response of `createSeries`.'}
+        due: {$ref: '#/components/schemas/Price', description: 'The fees and deposits of the held occurrences, which `confirmSeries` pays. For a keeper, also of those that are paid on arrival. Absent if nothing is due, and in the response of `createSeries`.'}
     WaitingState: {type: string, enum: [waiting, offered, taken, lapsed, left, passed], description: '`offered`: held for the resident. `lapsed`: the offer expired unconfirmed. `passed`: the time started without becoming free, or was closed.'}
     NewWaiting:
       type: object
@@ -5636,6 +5657,8 @@ components:
         end: {type: string, format: date-time, description: The end of the wanted time.}
         sign: {type: string, minLength: 1, maxLength: 80, pattern: '^[^\x00-\x1F]*$', description: The `sign` of the booking that is offered.}
         quantity: {type: integer, format: int32, minimum: 1, maximum: 100, default: 1, description: 'Number of units. Default: 1.'}
+        people: {type: integer, format: int32, minimum: 1, maximum: 10000, description: 'The `people` of the booking that is offered. Default: 1.'}
+        residentName: {type: string, minLength: 1, maxLength: 120, pattern: '^[^\x00-\x1F]*$', description: The `residentName` of the booking that is offered.}
     Waiting:
       type: object
       required: [waitingId, resourceId, residentId, start, end, quantity, state, createdAt]
@@ -5856,6 +5879,7 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Borrower'}, description: The borrowers on this page.}
         nextCursor: {type: string, description: Absent on the last page.}
+        groups: {type: array, items: {type: string}, description: 'All groups in which the facility has borrowers or members. Only on the first page of a list without `q`.'}
     BorrowerLink:
       type: object
       required: [facilityId, facilityName]
@@ -5910,6 +5934,8 @@ components:
         dueOn: {type: string, format: date, description: 'The due day; the loan ends at its closing time. Default: after each tool''s `loanDays`, or else at the last closing time within its `maxMinutes`.'}
         costsAtMost: {$ref: '#/components/schemas/Price', description: 'The cash that the borrower pays at most, for fees and deposits. Default: nothing.'}
         free: {type: boolean, description: 'Whether the keeper waives fees and deposits. Default: false.'}
+        newBorrower: {type: boolean, description: 'With `borrower`: adds the record although a similar one exists. Default: false.'}
+        besidesReservation: {type: boolean, description: 'Lends the units in addition to the borrower''s own reservation of the same tool. Default: false.'}
     DeskLoans:
       type: object
       required: [borrower, bookings]
@@ -5925,6 +5951,7 @@ components:
         warnings: {type: array, items: {type: string}, description: 'What would refuse a resident''s own booking: `closed`, `blacked_out`, `too_long`, `group_required` or the code of a fair-use rule. `delays_booking`: an earlier loan keeps the unit from another booking.'}
         refusal: {type: string, description: The problem code with which `lendAtDesk` would refuse this unit.}
         latestEnd: {type: string, format: date-time, description: 'With `unit_needed`: the latest possible due time, if there is one.'}
+        reservation: {$ref: '#/components/schemas/Booking', description: 'With `reserved_already`: the booking to hand out instead.'}
     DeskLoanPreview:
       type: object
       required: [units, fee, deposit]

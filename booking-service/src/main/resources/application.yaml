@@ -43,6 +43,8 @@ yike:
     code-before: 15m
     hand-out-before: 1h
     overdue-for: 1h
+    overdue-grace: 3d
+    overdue-warning: 1d
     next-free: 3
     next-free-within: 14d
     currency: ${yike.city.currency}

@@ -1,5 +1,6 @@
 package io.yike.booking;
 
+import io.yike.booking.facilities.domain.OverdueTerms;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -14,7 +15,11 @@ import org.springframework.validation.annotation.Validated;
 /// @param codeBefore How long before a booking starts its access code works.
 /// @param handOutBefore How long before its start a booking can be handed out as it is. An earlier hand-out moves
 ///     its start.
-/// @param overdueFor How far ahead an overdue unit is treated as unavailable.
+/// @param overdueFor How far ahead an overdue unit is at least treated as unavailable, and how often the next bookings
+///     are checked.
+/// @param overdueGrace How far ahead an overdue tool cannot be booked.
+/// @param overdueWarning How long before a booking its resident and the keeper are warned that its tool is still out.
+///     Applies once the tool is later than `overdue-for`.
 /// @param nextFree Number of free times suggested when a booking is refused.
 /// @param nextFreeWithin How far ahead free times are searched when a booking is refused.
 /// @param currency ISO 4217 currency of all prices.
@@ -33,6 +38,8 @@ public record BookingSettings(
         @NotNull Duration codeBefore,
         @NotNull Duration handOutBefore,
         @NotNull Duration overdueFor,
+        @NotNull Duration overdueGrace,
+        @NotNull Duration overdueWarning,
         @Min(1) int nextFree,
         @NotNull Duration nextFreeWithin,
         @NotNull @Pattern(regexp = "[A-Z]{3}") String currency,
@@ -41,4 +48,9 @@ public record BookingSettings(
         @NotNull Duration keepsHandOvers,
         @NotNull Duration keepsVisits,
         @Min(1) int wrongCodes,
-        @NotNull Duration wrongCodesWithin) {}
+        @NotNull Duration wrongCodesWithin) {
+
+    public OverdueTerms overdueTerms() {
+        return new OverdueTerms(overdueFor, overdueGrace, overdueWarning);
+    }
+}

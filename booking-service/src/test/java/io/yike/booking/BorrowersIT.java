@@ -299,4 +299,40 @@ class BorrowersIT extends AtTheToolShed {
         assertThat(AtHome.tablesWith(jdbc, phone)).isEmpty();
         assertThat(AtHome.tablesWith(jdbc, ann.toString())).doesNotContain("wrong_borrower_name", "member", "booking");
     }
+
+    @Test
+    void erasesARecordOnceItsCashIsPaidBack() {
+        UUID mowers =
+                facility.create(TestFacility.priced("items", "Mower", Map.of("deposit", TestFacility.yuan(20_000))));
+        UUID unit = facility.unit(mowers, "M1");
+        UUID lin = shed.borrower(Map.of("name", "Lin"));
+        UUID loan = shed.lend(unit, Map.of("residentId", lin, "costsAtMost", TestFacility.yuan(20_000)));
+        takeBack(loan, unit.toString());
+        assertThat(keeper.delete(pathOf(lin)).code()).isEqualTo("borrower_is_owed_cash");
+        ok(keeper.post(path(loan) + "/deposit", Map.of("keep", TestFacility.yuan(0))));
+        await(loan, "/payments/0/state", "released");
+
+        Map<String, Object> byPhone = Map.of(
+                "day",
+                day(2),
+                "residentId",
+                lin,
+                "consent",
+                Map.of("by", "phone", "at", clock.instant().toString()));
+        UUID upcoming = UUID.fromString(
+                ok(keeper.post("/v1/resources/" + mowers + "/loans", byPhone)).text("/bookingId"));
+        facility.payInCash(upcoming);
+        assertThat(keeper.delete(pathOf(lin) + "?cancelsAtMost=1").code()).isEqualTo("borrower_is_owed_cash");
+        ok(keeper.post(path(upcoming) + "/cancel", NOTHING));
+        await(upcoming, "/payments/0/state", "released");
+        assertThat(keeper.delete(pathOf(lin)).code()).isEqualTo("borrower_is_owed_cash");
+
+        String refunds = "/v1/facility-accounts/facility:" + facility.id + "/cash-refunds";
+        keeper.get(refunds)
+                .json()
+                .path("items")
+                .forEach(refund ->
+                        ok(keeper.post(refunds + "/" + refund.path("refundId").asString() + "/payment")));
+        assertThat(keeper.delete(pathOf(lin)).status()).isEqualTo(204);
+    }
 }

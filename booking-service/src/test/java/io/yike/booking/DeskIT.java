@@ -3,8 +3,10 @@ package io.yike.booking;
 import static io.yike.booking.TestFacility.resident;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -320,5 +322,86 @@ class DeskIT extends AtTheDesk {
         assertThat(asAnn.post("/v1/bookings", another).code()).isEqualTo("loan_overdue");
         takeBack(id, unit);
         ok(asAnn.post("/v1/bookings", another));
+    }
+
+    private Map<String, Object> byPhone(UUID room) {
+        Map<String, Object> request = TestFacility.booking(hours(0), hours(1), room);
+        request.putAll(Map.of(
+                "residentId",
+                ann,
+                "consent",
+                Map.of("by", "phone", "at", clock.instant().toString())));
+        return request;
+    }
+
+    @Test
+    void letsTheResidentPayOnArrivalIfTheKeeperBooks() {
+        ApiResponse held = ok(keeper.post("/v1/bookings", byPhone(room(NOTHING))));
+        String confirm = "/v1/bookings/" + held.text("/bookingId") + "/confirm";
+
+        assertThat(held.text("/canPayAtCounter")).isEqualTo("true");
+        assertThat(asAnn.post(confirm, Map.of("payAtCounter", true)).code()).isEqualTo("payment_method_not_offered");
+        assertThat(keeper.post(confirm, Map.of("payAtCounter", true)).text("/dueAtCounter/amount"))
+                .isEqualTo("6000");
+    }
+
+    @Test
+    void takesTheCashForAllUnpaidDatesOfASeries() {
+        String series = "/v1/booking-series/"
+                + ok(keeper.post(
+                                "/v1/booking-series",
+                                Map.of("booking", byPhone(room(NOTHING)), "recurrence", "FREQ=WEEKLY;COUNT=2")))
+                        .text("/seriesId");
+        Map<String, Object> cash = Map.of("payment", Map.of("method", "cash"));
+
+        assertThat(keeper.post(series + "/confirm", Map.of("payAtCounter", true))
+                        .text("/due/amount"))
+                .isEqualTo("12000");
+        ok(keeper.post(series + "/confirm", cash));
+        ApiResponse repeated = ok(keeper.post(series + "/confirm", cash));
+
+        assertThat(repeated.text("/due/amount")).isEmpty();
+        assertThat(keeper.get("/v1/bookings/" + repeated.text("/occurrences/1/bookingId"))
+                        .json()
+                        .path("payments"))
+                .hasSize(2);
+    }
+
+    private ApiClient waitAsBob(UUID room) {
+        ApiClient asBob = api.as(TestFacility.resident(bob));
+        Map<String, Object> wish = new HashMap<>(time(0, 1));
+        wish.putAll(Map.of("resourceId", room, "residentName", "Bob", "people", 9));
+        assertThat(asBob.post("/v1/waiting-list", wish).code()).isEqualTo("too_many_people");
+        wish.put("people", 8);
+        ok(asBob.post("/v1/waiting-list", wish));
+        return asBob;
+    }
+
+    @Test
+    void offersAFreedRoomWithTheNameAndThePeopleOfTheEntry() {
+        UUID room = room(Map.of("capacity", 8));
+        UUID booked = paid(ann, 0, 1, room);
+        ApiClient asBob = waitAsBob(room);
+
+        ok(keeper.post(path(booked) + "/cancel", Map.of("reason", "resident_asked")));
+
+        ApiResponse offered =
+                keeper.get("/v1/bookings/" + asBob.get("/v1/waiting-list").text("/items/0/bookingId"));
+        assertThat(offered.text("/residentName")).isEqualTo("Bob");
+        assertThat(offered.text("/people")).isEqualTo("8");
+    }
+
+    @Test
+    void blocksARoomThatIsCancelledAsNotUsable() {
+        UUID room = room(Map.of("capacity", 8));
+        UUID booked = paid(ann, 0, 1, room);
+        ApiClient asBob = waitAsBob(room);
+
+        ok(keeper.post(path(booked) + "/cancel", Map.of("reason", "not_usable")));
+
+        assertThat(asBob.get("/v1/waiting-list").text("/items/0/state")).isEqualTo("waiting");
+        assertThat(asBob.post("/v1/bookings", TestFacility.booking(hours(0), hours(1), room))
+                        .code())
+                .isEqualTo("blacked_out");
     }
 }

@@ -229,4 +229,57 @@ class DeskLoansIT extends AtTheToolShed {
         await(delayed, "/state", "cancelled");
         assertThat(takeBack(loan, unit.toString()).text("/state")).isEqualTo("completed");
     }
+
+    @Test
+    void addsASimilarRecordOnlyOnPurpose() {
+        UUID joao = shed.borrower(Map.of("name", "João Pereira", "phone", "138 0000 0102", "number", "102"));
+        UUID unit = shed.unit();
+
+        assertThat(List.of(
+                        Map.of("name", "102"),
+                        Map.of("name", "13800000102"),
+                        Map.of("name", "joao pereira"),
+                        Map.of("name", "J. Pereira", "phone", "+8613800000102")))
+                .allSatisfy(typed -> {
+                    ApiResponse refused = shed.tryToLend(unit, Map.of("borrower", typed, "newBorrower", false));
+                    assertThat(refused.code()).isEqualTo("borrower_exists");
+                    assertThat(refused.text("/fields/0/message")).isEqualTo(joao.toString());
+                });
+        shed.lend(
+                unit, Map.of("borrower", Map.of("name", "João Pereira", "phone", "13800000999"), "newBorrower", false));
+        shed.lend(shed.unit(), Map.of("borrower", Map.of("name", "Rita", "phone", "13800000102"), "newBorrower", true));
+    }
+
+    @Test
+    void namesTheBorrowersOwnReservationInsteadOfChargingAgain() {
+        String phone = ToolShed.newPhone();
+        reachable(ann, phone);
+        shed.borrower(Map.of("name", "Ann", "phone", phone));
+        link(ann, "accept", "Ann");
+        UUID drills = facility.items("Drill", 2);
+        UUID unit = UUID.fromString(unitsOf(drills).getFirst());
+        UUID reserved = reserve(ann, drills, 1);
+
+        assertThat(shed.preview(unit, Map.of("residentId", ann)).text("/units/0/reservation/bookingId"))
+                .isEqualTo(reserved.toString());
+        assertThat(shed.tryToLend(unit, Map.of("residentId", ann)).code()).isEqualTo("reserved_already");
+        assertThat(shed.preview(unit, Map.of("residentId", ann, "dueOn", day(0)))
+                        .text("/units/0/refusal"))
+                .isEmpty();
+        shed.lend(unit, Map.of("residentId", ann, "besidesReservation", true));
+    }
+
+    @Test
+    void countsTheUnitsOfOneLoanAgainstTheLimit() {
+        Map<String, Object> saw = TestFacility.resource("items", "Saw");
+        TestFacility.setRule(saw, "perResident", 1);
+        UUID saws = facility.create(saw);
+        UUID first = facility.unit(saws, "S1");
+
+        ApiResponse preview = shed.preview(
+                first, Map.of("units", List.of(Map.of("unitId", first), Map.of("unitId", facility.unit(saws, "S2")))));
+
+        assertThat(preview.json().at("/units/0/warnings")).isEmpty();
+        assertThat(preview.text("/units/1/warnings/0")).isEqualTo("unit_limit_reached");
+    }
 }

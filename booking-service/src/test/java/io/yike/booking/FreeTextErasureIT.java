@@ -148,6 +148,7 @@ class FreeTextErasureIT extends AtHome {
         ok(api.as(TestFacility.resident(bob)).post("/v1/bookings", request));
         Map<String, Object> waiting = new HashMap<>(time(6, 7));
         waiting.putAll(Map.of("resourceId", stalls, "sign", markers.text("joinWaitingList.sign")));
+        waiting.put("residentName", markers.text("joinWaitingList.residentName"));
         ok(asAnn.post("/v1/waiting-list", waiting));
     }
 

@@ -6,6 +6,8 @@ import io.yike.kit.jdbc.Row;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EventSender;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -22,12 +26,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
 
-/// Runs a seeded mix of desk loans, earlier loans, online bookings, renewals, links and erasures against a model of who
-/// has which unit. `-Dyike.lending.histories=50` runs more, and `-Dyike.lending.seed=N` starts at another seed.
+/// Runs a seeded mix of desk loans, earlier loans, online bookings, partial returns, damage, renewals, closures, links
+/// and erasures against a model of where each unit is. The shed closes for lunch. `-Dyike.lending.histories=50` runs
+/// more, and `-Dyike.lending.seed=N` starts at another seed.
 class LendingHistoriesIT extends AtTheToolShed {
 
     private static final int STEPS = 150;
+    private static final Duration GRACE = Duration.ofDays(3);
 
     @Autowired
     private EventSender sender;
@@ -38,8 +45,19 @@ class LendingHistoriesIT extends AtTheToolShed {
     private final Map<UUID, Loan> loansByUnit = new LinkedHashMap<>();
     private final List<Loan> reservations = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
+    private final Map<UUID, UUID> toolsByUnit = new HashMap<>();
+    /// The units that came back `damaged` or were `lost`.
+    private final Map<UUID, String> unusable = new LinkedHashMap<>();
+    private final Set<String> closedDays = new TreeSet<>();
+    /// The keeper's copy of the tools, which only the facility's changes update.
+    private final Map<String, JsonNode> toolsAtDesk = new HashMap<>();
+    private String revision = "";
+    private int facilityVersion = 1;
     private Random random = new Random(0);
     private int days;
+
+    /// Lets a search find only this history's tools.
+    private final String name = "tool" + UUID.randomUUID().toString().replace("-", "");
 
     /// A person with an account, whose phone number the keeper may have typed into a record.
     private static final class Person {
@@ -70,10 +88,12 @@ class LendingHistoriesIT extends AtTheToolShed {
     @MethodSource("seeds")
     void keepsItsInvariants(long seed) {
         random = new Random(seed);
+        saveHours();
         for (int count : List.of(1, 1, 2, 3)) {
-            UUID tool = facility.items("Tool" + tools.size(), count);
+            UUID tool = facility.items(name + " " + tools.size(), count);
             tools.add(tool);
             unitsOf(tool).forEach(unit -> units.add(UUID.fromString(unit)));
+            units.forEach(unit -> toolsByUnit.putIfAbsent(unit, tool));
         }
         IntStream.range(0, 6).forEach(_ -> addPerson());
         List<Supplier<String>> actions = List.of(
@@ -85,6 +105,8 @@ class LendingHistoriesIT extends AtTheToolShed {
                 this::giveBack,
                 this::giveBack,
                 this::renew,
+                this::repair,
+                this::closeADay,
                 this::link,
                 this::eraseRecord,
                 this::eraseAccount,
@@ -93,6 +115,8 @@ class LendingHistoriesIT extends AtTheToolShed {
             for (int step = 0; step < STEPS; step++) {
                 history.add(pick(actions).get());
                 assertInvariants();
+                assertWhatTheDeskSays();
+                assertWhatSearchSays();
             }
         } catch (AssertionError failure) {
             throw new AssertionError("Seed " + seed + " fails after " + history, failure);
@@ -129,7 +153,9 @@ class LendingHistoriesIT extends AtTheToolShed {
         assertThat(lent.code()).as("the preview's refusal").isEqualTo(foreseen);
         if (loansByUnit.containsKey(unit)) {
             assertThat(lent.code()).isEqualTo("unit_is_out");
-        } else if (isEarlier || !lent.code().equals("unit_needed")) {
+        } else if (unusable.containsKey(unit)) {
+            assertThat(lent.code()).isEqualTo("unit_out_of_service");
+        } else if (isEarlier || !Set.of("unit_needed", "reserved_already").contains(lent.code())) {
             person.recordId = UUID.fromString(ok(lent).text("/borrower/residentId"));
             loansByUnit.put(unit, new Loan(UUID.fromString(lent.text("/bookings/0/bookingId")), person, true));
         }
@@ -138,9 +164,18 @@ class LendingHistoriesIT extends AtTheToolShed {
 
     private String reserve() {
         Person person = pick(people);
-        ApiResponse held = as(person)
-                .post("/v1/resources/" + pick(tools) + "/loans", Map.of("day", day(days + random.nextInt(10))));
-        assertThat(held.code()).isIn("", "taken", "loan_overdue");
+        UUID tool = pick(tools);
+        String day = day(days + random.nextInt(10));
+        int quantity = 1 + random.nextInt(2);
+        boolean isShownAsFree = freeDays(tool, quantity).contains(day);
+        ApiResponse held =
+                as(person).post("/v1/resources/" + tool + "/loans", Map.of("day", day, "quantity", quantity));
+        assertThat(held.code())
+                .as("a day that is shown as free: %s", isShownAsFree)
+                .isIn(
+                        isShownAsFree
+                                ? List.of("", "loan_overdue")
+                                : List.of("taken", "loan_overdue", "closed", "too_soon", "quantity_too_large"));
         if (held.code().equals("loan_overdue")) {
             assertThat(loansByUnit.values())
                     .as("only the account's own loans block it")
@@ -163,9 +198,12 @@ class LendingHistoriesIT extends AtTheToolShed {
         ApiResponse out = keeper.post(path(loan.id()) + "/hand-out", NOTHING);
         assertThat(out.status()).as(out.body()).isIn(200, 409);
         if (out.status() == 200) {
-            assertThat(loansByUnit.put(UUID.fromString(out.text("/lines/0/units/0/unitId")), loan))
-                    .as("the unit's other loan")
-                    .isNull();
+            out.json()
+                    .at("/lines/0/units")
+                    .forEach(unit -> assertThat(loansByUnit.put(
+                                    UUID.fromString(unit.path("unitId").asString()), loan))
+                            .as("the unit's other loan")
+                            .isNull());
         }
         return "collect " + out.status();
     }
@@ -175,10 +213,61 @@ class LendingHistoriesIT extends AtTheToolShed {
             return "nothing out";
         }
         UUID unit = pick(List.copyOf(loansByUnit.keySet()));
-        ApiResponse back =
-                takeBack(Objects.requireNonNull(loansByUnit.remove(unit)).id(), unit.toString());
-        assertThat(back.text("/state")).isEqualTo("completed");
-        return "return " + back.status();
+        Loan loan = Objects.requireNonNull(loansByUnit.remove(unit));
+        String fate = pick(List.of("good", "good", "good", "good", "good", "good", "damaged", "lost"));
+        ApiResponse back = ok(keeper.post(
+                path(loan.id()) + "/take-back",
+                Map.of(
+                        "units",
+                        List.of(Map.of(
+                                "unitId",
+                                unit,
+                                "condition",
+                                fate.equals("good") ? "good" : "damaged",
+                                "lost",
+                                fate.equals("lost"))))));
+        if (!fate.equals("good")) {
+            unusable.put(unit, fate);
+        }
+        assertThat(back.text("/state").equals("completed")).isNotEqualTo(loansByUnit.containsValue(loan));
+        return (loansByUnit.containsValue(loan) ? "partial return " : "return ") + back.status();
+    }
+
+    private String repair() {
+        if (unusable.isEmpty()) {
+            return "nothing broken";
+        }
+        UUID unit = pick(List.copyOf(unusable.keySet()));
+        unusable.remove(unit);
+        return "repair "
+                + ok(keeper.put("/v1/units/" + unit, Map.of("condition", "good", "retired", false)))
+                        .status();
+    }
+
+    private String closeADay() {
+        String day = day(days + 1 + random.nextInt(40));
+        closedDays.add(day);
+        saveHours();
+        return "close " + day;
+    }
+
+    private void saveHours() {
+        Map<String, Object> profile = TestFacility.profile();
+        profile.put(
+                "hours",
+                Map.of(
+                        "weekly",
+                                TestFacility.everyDay().stream()
+                                        .map(each -> each.getOrDefault("day", ""))
+                                        .flatMap(day -> Stream.of(
+                                                Map.of("day", day, "from", "09:00", "to", "12:00"),
+                                                Map.of("day", day, "from", "14:00", "to", "17:00")))
+                                        .toList(),
+                        "exceptions",
+                                closedDays.stream()
+                                        .map(day -> Map.of("date", day, "openings", List.of()))
+                                        .toList()));
+        facility.edit(shed.path, facilityVersion++, profile);
     }
 
     private String renew() {
@@ -262,6 +351,109 @@ class LendingHistoriesIT extends AtTheToolShed {
                 .param("now", Row.utc(clock.instant()))
                 .query(Row.to(row -> row.text("id")))
                 .list();
+    }
+
+    /// The time in which a booking needs units of a tool. An overdue one needs them until the end of the grace.
+    private record Need(UUID tool, int quantity, Instant start, Instant end) {}
+
+    private List<Need> needs() {
+        return jdbc.sql("""
+                        select id, resource_id, quantity, lower(during) as start, upper(during) as due, state
+                        from booking join booking_line on booking_id = id
+                        where facility_id = :id and state in ('confirmed', 'in_use', 'overdue')
+                        """)
+                .param("id", facility.id)
+                .query(Row.to(row -> {
+                    UUID id = row.uuid("id");
+                    long out = loansByUnit.values().stream()
+                            .filter(loan -> loan.id().equals(id))
+                            .count();
+                    return new Need(
+                            row.uuid("resource_id"),
+                            out > 0 ? Math.toIntExact(out) : row.integer("quantity"),
+                            row.instant("start"),
+                            row.instant("due").isAfter(clock.instant())
+                                    ? row.instant("due")
+                                    : clock.instant().plus(GRACE));
+                }))
+                .list();
+    }
+
+    private void assertWhatTheDeskSays() {
+        JsonNode changes =
+                ok(keeper.get(shed.path + "/changes?since=" + revision)).json();
+        revision = changes.path("revision").asString();
+        (changes.path("complete").asBoolean()
+                        ? changes.path("resources")
+                        : keeper.get(shed.path + "/resources").json().path("items"))
+                .forEach(tool -> toolsAtDesk.put(tool.path("resourceId").asString(), tool));
+        assertThat(toolsAtDesk.values().stream()
+                        .flatMap(tool -> tool.path("units").valueStream()))
+                .hasSameSizeAs(units)
+                .allSatisfy(unit -> {
+                    UUID id = UUID.fromString(unit.path("unitId").asString());
+                    Loan loan = loansByUnit.get(id);
+                    String status = unit.path("status").asString();
+                    if (loan == null) {
+                        assertThat(status).isEqualTo(unusable.getOrDefault(id, "on_shelf"));
+                        return;
+                    }
+                    String due = keeper.get(path(loan.id())).text("/end");
+                    assertThat(status).isEqualTo(Instant.parse(due).isAfter(clock.instant()) ? "out" : "overdue");
+                    assertThat(unit.at("/holder/bookingId").asString())
+                            .isEqualTo(loan.id().toString());
+                    assertThat(unit.at("/holder/due").asString()).isEqualTo(due);
+                });
+        assertThat(ids("""
+                        select id from booking where facility_id = :facilityId and state in ('confirmed', 'in_use')
+                            and (upper(during) at time zone 'Asia/Shanghai')::time = '12:00'
+                        """)).as("loans that are due at the lunch break").isEmpty();
+    }
+
+    private List<JsonNode> loanDays(UUID tool, int quantity) {
+        return ok(asAnn.get("/v1/resources/" + tool + "/loan-days?quantity=" + quantity))
+                .json()
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private List<String> freeDays(UUID tool, int quantity) {
+        return loanDays(tool, quantity).stream()
+                .filter(day -> day.path("free").asBoolean())
+                .map(day -> day.path("day").asString())
+                .toList();
+    }
+
+    /// Checks one tool's days against the model, and the search against the tool's days.
+    private void assertWhatSearchSays() {
+        UUID tool = tools.get(history.size() % tools.size());
+        List<Need> needs =
+                needs().stream().filter(need -> need.tool().equals(tool)).toList();
+        long usable = units.stream()
+                .filter(unit -> tool.equals(toolsByUnit.get(unit)) && !unusable.containsKey(unit))
+                .count();
+        for (JsonNode day : loanDays(tool, 1)) {
+            Instant start = Instant.parse(day.path("start").asString());
+            Instant end = Instant.parse(day.path("end").asString());
+            int peak = Stream.concat(Stream.of(start), needs.stream().map(Need::start))
+                    .filter(at -> !at.isBefore(start) && at.isBefore(end))
+                    .mapToInt(at -> needs.stream()
+                            .filter(need ->
+                                    !need.start().isAfter(at) && need.end().isAfter(at))
+                            .mapToInt(Need::quantity)
+                            .sum())
+                    .max()
+                    .orElseThrow();
+            assertThat(day.path("free").asBoolean())
+                    .as("%s with %s", day, needs)
+                    .isEqualTo(peak < usable);
+        }
+        ApiResponse found =
+                ok(asAnn.get("/v1/resources?q=" + name + "&from=" + hour(days + 1, 0) + "&until=" + hour(days + 2, 0)));
+        assertThat(found.body().contains(tool.toString()))
+                .as("found for tomorrow")
+                .isEqualTo(freeDays(tool, 1).contains(day(days + 1)));
     }
 
     private void assertInvariants() {

@@ -224,4 +224,21 @@ class LoanDaysIT extends AtTheToolShed {
                         .text("/charges/fee/amount"))
                 .isEqualTo("1680");
     }
+
+    @Test
+    void chargesARenewalOnlyForTheUnitsThatAreOut() {
+        UUID drills = facility.create(TestFacility.priced(
+                "items", "Drill", Map.of("rates", List.of(Map.of("perDay", TestFacility.yuan(100))))));
+        UUID returned = facility.unit(drills, "D1");
+        facility.unit(drills, "D2");
+        UUID loan = UUID.fromString(
+                ok(asAnn.post("/v1/resources/" + drills + "/loans", Map.of("day", day(0), "quantity", 2)))
+                        .text("/bookingId"));
+        facility.payInCash(loan);
+        handOut(loan);
+
+        takeBack(loan, returned.toString());
+
+        assertThat(asAnn.get(path(loan) + "/renewal-terms").text("/fee/amount")).isEqualTo("700");
+    }
 }

@@ -52,6 +52,7 @@ final class ToolShed {
         Map<String, Object> loan = new HashMap<>(Map.of("units", List.of(Map.of("unitId", unit))));
         if (!more.containsKey("residentId")) {
             loan.put("borrower", Map.of("name", "Lin"));
+            loan.put("newBorrower", true);
         }
         loan.putAll(more);
         return loan;

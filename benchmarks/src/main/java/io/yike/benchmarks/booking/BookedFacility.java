@@ -78,7 +78,7 @@ public final class BookedFacility implements AutoCloseable {
         Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
         Facilities facilities = instantiate(Facilities.class, jdbc);
         this.resources = instantiate(Resources.class, jdbc, JsonMapper.shared());
-        Occupancy occupancy = instantiate(Occupancy.class, jdbc);
+        Occupancy occupancy = instantiate(Occupancy.class, jdbc, settings());
         this.findFreeTimes = instantiate(FindFreeTimes.class, resources, occupancy, settings(), clock);
         this.searchResources = instantiate(
                 SearchResources.class, instantiate(NearbyResources.class, jdbc), facilities, resources, findFreeTimes);
@@ -302,6 +302,8 @@ public final class BookedFacility implements AutoCloseable {
                 anyDuration,
                 anyDuration,
                 Duration.ofHours(1),
+                Duration.ofDays(3),
+                Duration.ofDays(1),
                 3,
                 Duration.ofDays(14),
                 "CNY",

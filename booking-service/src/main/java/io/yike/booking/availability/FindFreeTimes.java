@@ -81,8 +81,8 @@ public class FindFreeTimes {
                 .rules()
                 .bufferBefore()
                 .plus(requested.resource().profile().rules().bufferAfter());
-        Map<UUID, List<Span>> claimedSpansByResource = occupancy.claimedSpans(
-                leaves, within.widened(buffers, buffers), now.plus(settings.overdueFor()), ignoredBookingId);
+        Map<UUID, List<Span>> claimedSpansByResource =
+                occupancy.claimedSpans(leaves, within.widened(buffers, buffers), now, ignoredBookingId);
         List<Pool> pools = leaves.stream()
                 .map(leaf -> new Pool(
                         leaf,
@@ -145,7 +145,7 @@ public class FindFreeTimes {
         Map<UUID, List<Span>> claimedSpansByResource = occupancy.claimedSpans(
                 allLeaves,
                 new Span(periods.getFirst().start(), periods.getLast().end()).widened(LONGEST_BUFFERS, LONGEST_BUFFERS),
-                now.plus(settings.overdueFor()),
+                now,
                 null);
         Map<UUID, Times> times = new HashMap<>();
         for (Selection selection : selections) {

@@ -1,6 +1,7 @@
 package io.yike.booking.borrowers;
 
 import io.yike.booking.erasure.EraseResident;
+import io.yike.booking.erasure.EraseResident.ErasureObstacle;
 import io.yike.booking.facilities.Borrowers;
 import io.yike.booking.facilities.domain.Borrower;
 import io.yike.kit.deadline.Deadlines;
@@ -40,7 +41,8 @@ public class EraseBorrower {
         ERASED,
         UNKNOWN,
         LINKED,
-        HAS_LOANS
+        HAS_LOANS,
+        IS_OWED_CASH
     }
 
     /// Erases a borrower at a keeper's request.
@@ -58,11 +60,17 @@ public class EraseBorrower {
                 return borrower.isEmpty() ? ErasureOutcome.UNKNOWN : ErasureOutcome.LINKED;
             }
             links.lockBookings(borrower.get());
-            if (isDue.getAsBoolean() && eraseResident.eraseLocal(residentId, cancelsAtMost)) {
+            Optional<ErasureObstacle> obstacle = isDue.getAsBoolean()
+                    ? eraseResident.eraseLocal(residentId, cancelsAtMost)
+                    : Optional.of(ErasureObstacle.IN_USE);
+            if (obstacle.isEmpty()) {
                 return ErasureOutcome.ERASED;
             }
             transaction.setRollbackOnly();
-            return ErasureOutcome.HAS_LOANS;
+            return switch (obstacle.get()) {
+                case IN_USE -> ErasureOutcome.HAS_LOANS;
+                case CASH_OWED -> ErasureOutcome.IS_OWED_CASH;
+            };
         }));
     }
 

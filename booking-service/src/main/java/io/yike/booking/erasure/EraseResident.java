@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -26,6 +27,7 @@ public class EraseResident implements DeadlineHandler {
     private final Ids ids;
     private final Clock clock;
     private final TypedTexts typedTexts;
+    private final ErasureCosts costs;
 
     EraseResident(
             PersonalData personalData,
@@ -33,13 +35,15 @@ public class EraseResident implements DeadlineHandler {
             Deadlines deadlines,
             Ids ids,
             Clock clock,
-            TypedTexts typedTexts) {
+            TypedTexts typedTexts,
+            ErasureCosts costs) {
         this.personalData = personalData;
         this.cancelBooking = cancelBooking;
         this.deadlines = deadlines;
         this.ids = ids;
         this.clock = clock;
         this.typedTexts = typedTexts;
+        this.costs = costs;
     }
 
     @Override
@@ -54,19 +58,30 @@ public class EraseResident implements DeadlineHandler {
         deadlines.set(kind(), erasureId.toString(), clock.instant());
     }
 
+    /// What keeps a record from being erased now.
+    public enum ErasureObstacle {
+        IN_USE,
+        CASH_OWED
+    }
+
     /// Erases at once a resident id that only this service knows, and cancels its upcoming bookings for free.
     ///
-    /// @return false if something is in use; the caller must then roll its transaction back
+    /// @return empty on success; otherwise the caller must roll its transaction back
     /// @throws BookingsAffected if it has more than `cancelsAtMost` upcoming bookings
-    public boolean eraseLocal(UUID residentId, int cancelsAtMost) {
+    public Optional<ErasureObstacle> eraseLocal(UUID residentId, int cancelsAtMost) {
         personalData.blockNewRows(residentId, clock.instant());
         List<UUID> upcoming = personalData.upcomingBookings(residentId);
         upcoming.forEach(bookingId -> cancelBooking.cancelAtAnyFee(bookingId, true));
-        boolean isErased = eraseIfIdle(residentId);
-        if (isErased && upcoming.size() > cancelsAtMost) {
+        if (costs.cashRefunds(residentId).isPositive()) {
+            return Optional.of(ErasureObstacle.CASH_OWED);
+        }
+        if (!eraseIfIdle(residentId)) {
+            return Optional.of(ErasureObstacle.IN_USE);
+        }
+        if (upcoming.size() > cancelsAtMost) {
             throw new BookingsAffected(upcoming, 0);
         }
-        return isErased;
+        return Optional.empty();
     }
 
     private boolean eraseIfIdle(UUID residentId) {

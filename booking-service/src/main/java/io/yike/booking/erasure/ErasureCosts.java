@@ -60,12 +60,18 @@ class ErasureCosts {
                 .list();
     }
 
-    /// Returns the cash that facilities owe the resident. After the erasure, they cannot tell whose it is.
+    /// Returns the cash that facilities owe the resident for bookings that have ended, also if it is not listed as a
+    /// refund yet. After the erasure, they cannot tell whose it is.
     Money cashRefunds(UUID residentId) {
         long amount = jdbc.sql("""
-                        select coalesce(sum(refund.amount), 0)::bigint from cash_refund refund
-                            join booking on booking.id = refund.booking_id
-                        where booking.resident_id = :id and refund.paid_at is null
+                        select coalesce(sum(owed.amount), 0)::bigint from booking, lateral (
+                            select amount from cash_refund where booking_id = booking.id and paid_at is null
+                            union all
+                            select amount - coalesce(moved, 0) from payment
+                            where booking_id = booking.id and method = 'cash'
+                                and payment.state in ('authorised', 'capturing', 'releasing')
+                                and booking.state not in ('held', 'requested', 'confirmed', 'in_use', 'overdue')) owed
+                        where resident_id = :id
                         """).param("id", residentId).query(Long.class).single();
         return new Money(amount, settings.currency());
     }

@@ -124,7 +124,7 @@ public class PersonalData {
                 where resident_id = :id
                 """,
                 "update booking_series set resident_id = :anonymousId where resident_id = :id",
-                "update waiting set resident_id = :anonymousId, sign = null where resident_id = :id",
+                "update waiting set resident_id = :anonymousId, sign = null, resident_name = null where resident_id = :id",
                 "update dispensing set resident_id = :anonymousId where resident_id = :id")) {
             jdbc.sql(statement)
                     .param("id", residentId)
@@ -183,7 +183,8 @@ public class PersonalData {
                                 from booking_series where resident_id = :id),
                             'waitingFor', (select coalesce(json_agg(json_build_object(
                                     'what', resource.name, 'start', lower(during), 'end', upper(during),
-                                    'state', state, 'sign', sign) order by waiting.id), '[]')
+                                    'state', state, 'sign', sign, 'name', resident_name, 'people', people)
+                                order by waiting.id), '[]')
                                 from waiting join resource on resource.id = waiting.resource_id where resident_id = :id),
                             'groups', (select coalesce(json_agg(json_build_object(
                                     'facility', facility.name, 'groups', member.groups, 'name', member.name,

@@ -147,7 +147,6 @@ public class Borrowers {
     ///     In Latin letters, a word matches only the start of a word, so that "Ana" does not find Hana
     public List<Borrower> list(UUID facilityId, String search, @Nullable Cursor after, int limit) {
         String text = PhoneNumbers.plain(search).strip();
-        String digits = text.matches("[-+() 0-9]+") ? text.replaceAll("[^0-9]", "") : "";
         return jdbc.sql(BORROWERS + """
                 and facility_id = :facilityId
                 and (not exists (
@@ -167,12 +166,52 @@ public class Borrowers {
                 .param("operators", "[][\\\\(){}.*+?^$|]")
                 .param("escaped", "\\\\\\&")
                 .param("text", text)
-                // A national number may begin with a zero that E.164 leaves out.
-                .param("phone", digits.length() < PHONE_DIGITS ? "" : "%" + digits.replaceFirst("^0+(?=.{4})", ""))
+                .param("phone", phonePattern(text))
                 .param("since", after == null ? null : Row.utc(after.at()))
                 .param("id", after == null ? null : after.id())
                 .param("limit", limit)
                 .query(Row.to(Borrowers::borrower))
+                .list();
+    }
+
+    /// Returns the ids of up to ten records that may be this person's: those with the phone number, those whose
+    /// member number or phone number was typed as the name, and namesakes unless a number tells them apart.
+    public List<UUID> similarTo(UUID facilityId, Borrower.Details person) {
+        return jdbc.sql("""
+                        select resident_id from member
+                        where borrower_since is not null and facility_id = :facilityId
+                            and (phone = :phone or phone like :nameAsPhone
+                                or lower(number collate pg_c_utf8) = lower(:name collate pg_c_utf8)
+                                or regexp_replace(lower(normalize(name, nfkd) collate pg_c_utf8), :ignored, '', 'g')
+                                        = regexp_replace(lower(normalize(:name, nfkd) collate pg_c_utf8), :ignored, '', 'g')
+                                    and (phone = :phone) is not false and (number = :number) is not false)
+                        order by borrower_since desc, resident_id limit 10
+                        """)
+                .param("facilityId", facilityId)
+                .param("name", PhoneNumbers.plain(person.name()))
+                .param("nameAsPhone", phonePattern(PhoneNumbers.plain(person.name())))
+                .param("phone", person.phone())
+                .param("number", person.number())
+                .param("ignored", "[ \\u0300-\\u036f]")
+                .query(Row.to(row -> row.uuid("resident_id")))
+                .list();
+    }
+
+    /// Returns the pattern of the phone numbers that end with a text; one that matches none if it is not a number.
+    private static String phonePattern(String text) {
+        String digits = text.matches("[-+() 0-9]+") ? text.replaceAll("[^0-9]", "") : "";
+        // A national number may begin with a zero that E.164 leaves out.
+        return digits.length() < PHONE_DIGITS ? "" : "%" + digits.replaceFirst("^0+(?=.{4})", "");
+    }
+
+    /// Returns the groups in which the facility has members.
+    public List<String> groups(UUID facilityId) {
+        return jdbc.sql("""
+                        select distinct unnest(groups) collate pg_c_utf8 as name from member
+                        where facility_id = :facilityId order by name
+                        """)
+                .param("facilityId", facilityId)
+                .query(Row.to(row -> row.text("name")))
                 .list();
     }
 

@@ -11,6 +11,7 @@ import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Resource.Profile;
 import io.yike.booking.facilities.domain.Rules;
 import io.yike.booking.facilities.domain.Unit;
+import io.yike.booking.facilities.domain.UnitStatus;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.json.StoredJson;
 import io.yike.kit.time.Span;
@@ -410,6 +411,19 @@ public class Resources {
                 .toList();
     }
 
+    /// Adds a blackout to the rooms among these resources, whose units the caller has locked.
+    public void blockRooms(List<UUID> resourceIds, Span time) {
+        jdbc.sql("""
+                        update resource set blackouts = blackouts + tstzmultirange(tstzrange(:start, :end)),
+                            version = version + 1
+                        where id = any(:ids) and kind = 'room'
+                        """)
+                .param("ids", resourceIds.toArray(UUID[]::new))
+                .param("start", Row.utc(time.start()))
+                .param("end", Row.utc(time.end()))
+                .update();
+    }
+
     /// Gives all tools of a facility these terms, or none.
     void setLoanTerms(UUID facilityId, @Nullable LoanTerms terms) {
         jdbc.sql("""
@@ -451,8 +465,41 @@ public class Resources {
                 .optional();
     }
 
-    public void saveUnit(Unit unit) {
-        jdbc.sql("update unit set condition = :condition, retired = :retired where id = :id")
+    /// Returns where each unit of these resources is, by unit id.
+    public Map<UUID, UnitStatus> unitStatuses(Collection<UUID> resourceIds) {
+        return jdbc
+                .sql("""
+                        select unit.id, booking_id, resident_name, upper(during) as due, state = 'overdue' as is_overdue,
+                            case when retired and lost then 'lost' when retired then 'retired'
+                                when condition = 'damaged' then 'damaged' else 'on_shelf' end as not_out
+                        from unit left join possession on unit_id = unit.id left join booking on booking.id = booking_id
+                        where resource_id = any(:ids) and code is not null
+                        """)
+                .param("ids", resourceIds.toArray(UUID[]::new))
+                .query(Row.to(row -> Map.entry(row.uuid("id"), unitStatus(row))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static UnitStatus unitStatus(Row row) throws SQLException {
+        return row.findUuid("booking_id").isEmpty()
+                ? WireValues.constant(UnitStatus.NotOut.class, row.text("not_out"))
+                : new UnitStatus.Out(
+                        row.uuid("booking_id"),
+                        row.findText("resident_name").orElse(null),
+                        row.instant("due"),
+                        row.flag("is_overdue"));
+    }
+
+    /// Saves a unit. One that is lost stays so while it is retired.
+    public void saveUnit(Unit unit, boolean isLost) {
+        jdbc.sql("""
+                        update unit set condition = :condition, retired = :retired,
+                            lost = :retired and (:lost or retired and lost)
+                        where id = :id
+                        """)
+                .param("lost", isLost)
                 .param("id", unit.id())
                 .param("condition", WireValues.wireValue(unit.condition()))
                 .param("retired", unit.retired())

@@ -410,10 +410,10 @@ public class Book {
     }
 
     /// Returns why the resident cannot book this line at any time, or empty if some time is possible.
-    Optional<LineRefusal> findPermanentRefusal(RequestedResource wanted, UUID residentId) {
+    Optional<LineRefusal> findPermanentRefusal(RequestedResource wanted, int people, UUID residentId) {
         Resource resource = wanted.resource();
         long units = resource.units().stream().filter(unit -> !unit.retired()).count();
-        return findRefusal(wanted, 1, facilities.groupsOf(resource.facilityId(), residentId))
+        return findRefusal(wanted, people, facilities.groupsOf(resource.facilityId(), residentId))
                 .or(() -> resource.kind() == Kind.ITEMS
                                 && wanted.quantity()
                                         > Math.min(

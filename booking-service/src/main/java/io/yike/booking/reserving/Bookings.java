@@ -439,6 +439,23 @@ public class Bookings {
         }
     }
 
+    /// Finds the resident's first confirmed or requested booking of a resource that overlaps a time.
+    public Optional<UUID> findReservation(UUID residentId, UUID resourceId, Span time) {
+        return jdbc.sql("""
+                        select id from booking
+                        where resident_id = :residentId and state in ('requested', 'confirmed')
+                            and id in (select booking_id from claim
+                                where active and resource_id = :resourceId and blocked && tstzrange(:start, :end))
+                        order by lower(during), id limit 1
+                        """)
+                .param("residentId", residentId)
+                .param("resourceId", resourceId)
+                .param("start", Row.utc(time.start()))
+                .param("end", Row.utc(time.end()))
+                .query(UUID.class)
+                .optional();
+    }
+
     boolean isWaitingListOffer(UUID bookingId) {
         return jdbc.sql("select exists (select from waiting where booking_id = :id) as offered")
                 .param("id", bookingId)

@@ -1,5 +1,6 @@
 package io.yike.booking.reserving;
 
+import io.yike.booking.facilities.Resources;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingEvent;
 import io.yike.booking.reserving.domain.BookingState;
@@ -39,6 +40,7 @@ public class ChangeBooking {
     private final ClaimUnits claimUnits;
     private final Visits visits;
     private final Clock clock;
+    private final Resources resources;
 
     ChangeBooking(
             Bookings bookings,
@@ -47,7 +49,8 @@ public class ChangeBooking {
             ReassignUnits reassignUnits,
             ClaimUnits claimUnits,
             Visits visits,
-            Clock clock) {
+            Clock clock,
+            Resources resources) {
         this.bookings = bookings;
         this.consequences = consequences;
         this.freedTimes = freedTimes;
@@ -55,6 +58,7 @@ public class ChangeBooking {
         this.claimUnits = claimUnits;
         this.visits = visits;
         this.clock = clock;
+        this.resources = resources;
     }
 
     /// Locks the booking and applies the command in one transaction.
@@ -78,6 +82,12 @@ public class ChangeBooking {
             boolean isDecided = before.times().size() > changed.times().size();
             if (hasEnded || isDecided) {
                 freedTimes.lockForOffers(before);
+            }
+            if (changed.state() instanceof BookingState.Cancelled(var _, var _, var why)
+                    && why != null
+                    && why.blocksRooms()) {
+                resources.blockRooms(
+                        changed.lines().stream().map(Booking.Line::resourceId).toList(), changed.span());
             }
             if (isDecided && !hasEnded) {
                 claimUnits.releaseUnusedTime(changed);

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -279,7 +280,9 @@ public class ChangeEnd {
                             : claim;
                 })
                 .toList();
-        return isLonger ? claimUnits.makeRoomFor(lockedUnits, ownClaims) : Optional.of(ownClaims);
+        return isLonger
+                ? claimUnits.makeRoomFor(lockedUnits, ownClaims, booking.span().end())
+                : Optional.of(ownClaims);
     }
 
     private static Duration bufferAfter(List<RequestedResource> lines, Claim claim) {
@@ -300,16 +303,21 @@ public class ChangeEnd {
         return findTimeRefusal(booking, longer, lines)
                 .or(() -> checkFairUse
                         .findExtensionViolation(
-                                facilities.find(booking.facilityId()).orElseThrow(), lines, booking, longer.end())
+                                facilities.find(booking.facilityId()).orElseThrow(),
+                                linesInUse(booking, lines),
+                                booking,
+                                longer.end())
                         .map(BookingRefusal.FairUseViolated::new));
     }
 
-    /// Omits the lines of which nothing was handed out, or all is back.
-    private List<RequestedResource> linesInUse(Booking booking, List<RequestedResource> lines) {
-        return claims.of(booking.id()).stream()
-                .map(Claim::line)
-                .distinct()
-                .map(lines::get)
+    /// Returns the lines with the units that are still out, and omits those that have none.
+    public List<RequestedResource> linesInUse(Booking booking, List<RequestedResource> lines) {
+        return claims.of(booking.id()).stream().collect(Collectors.groupingBy(Claim::line)).values().stream()
+                .map(ofLine -> {
+                    RequestedResource booked = lines.get(ofLine.getFirst().line());
+                    // A hall has a claim for each of its parts.
+                    return new RequestedResource(booked.resource(), Math.min(booked.quantity(), ofLine.size()));
+                })
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,13 @@ public class CheckFairUse {
 
     /// Returns the first rule that is violated, or empty if the booking is allowed.
     public Optional<Violation> findViolation(Candidate candidate) {
+        return findViolation(candidate, List.of());
+    }
+
+    /// Like [#findViolation(Candidate)], with further bookings of the resident that begin then and are not stored yet.
+    ///
+    /// @param unsaved the resource of each, of which it has one unit
+    public Optional<Violation> findViolation(Candidate candidate, List<UUID> unsaved) {
         Instant now = clock.instant();
         FairLimits limits = candidate.facility().limits();
         Span week = FairUse.week(candidate.span().start(), candidate.facility().zone());
@@ -74,26 +82,29 @@ public class CheckFairUse {
         Integer perWeek = limits.perWeek();
         if (violation.isEmpty() && perWeek != null) {
             violation = FairUse.checkWeeklyLimit(
-                    usage.count(candidate.residentId(), candidate.facility().id(), null, week, candidate.except()),
+                    usage.count(candidate.residentId(), candidate.facility().id(), null, week, candidate.except())
+                            + unsaved.size(),
                     perWeek,
                     week);
         }
         for (RequestedResource requested : candidate.lines()) {
+            int further = Collections.frequency(unsaved, requested.resource().id());
             violation = violation
-                    .or(() -> findViolation(candidate, requested, week, now))
-                    .or(() -> findUnitLimitViolation(candidate, requested.resource()));
+                    .or(() -> findViolation(candidate, requested, further, week, now))
+                    .or(() -> findUnitLimitViolation(candidate, requested.resource(), further));
         }
         return violation;
     }
 
     private Optional<Violation> findViolation(
-            Candidate candidate, RequestedResource requested, Span week, Instant now) {
+            Candidate candidate, RequestedResource requested, int further, Span week, Instant now) {
         Resource resource = requested.resource();
         Rules rules = resource.profile().rules();
         Integer perWeek = rules.perWeek();
         if (perWeek != null) {
-            int bookingCount = usage.count(
-                    candidate.residentId(), candidate.facility().id(), resource.id(), week, candidate.except());
+            int bookingCount = further
+                    + usage.count(
+                            candidate.residentId(), candidate.facility().id(), resource.id(), week, candidate.except());
             if (bookingCount >= perWeek) {
                 return FairUse.checkWeeklyLimit(bookingCount, perWeek, week);
             }
@@ -111,12 +122,12 @@ public class CheckFairUse {
         Candidate candidate =
                 new Candidate(facility, lines, Map.of(), booking.residentId(), Set.of(), added, booking.id());
         return lines.stream()
-                .flatMap(line -> findUnitLimitViolation(candidate, line.resource()).stream())
+                .flatMap(line -> findUnitLimitViolation(candidate, line.resource(), 0).stream())
                 .findFirst();
     }
 
     /// Checks how many units the resident would have at once. All kinds of stall of a market count together.
-    private Optional<Violation> findUnitLimitViolation(Candidate candidate, Resource resource) {
+    private Optional<Violation> findUnitLimitViolation(Candidate candidate, Resource resource, int further) {
         return resource.unitsPerResident().flatMap(limit -> {
             List<UUID> counted = resource.isStall()
                     ? resources.listStalls(Set.of(resource.facilityId())).stream()
@@ -139,7 +150,7 @@ public class CheckFairUse {
                             .sum())
                     .max()
                     .orElse(0);
-            return peak + wanted > limit
+            return peak + further + wanted > limit
                     ? Optional.of(new Violation(
                             FairUse.Rule.UNIT_LIMIT_REACHED, candidate.span().end()))
                     : Optional.empty();

@@ -1,7 +1,7 @@
 package io.yike.booking.reserving;
 
-import io.yike.booking.BookingSettings;
 import io.yike.booking.availability.FindFreeTimes.RequestedResource;
+import io.yike.booking.availability.domain.Pool;
 import io.yike.booking.facilities.Resources;
 import io.yike.booking.facilities.domain.Kind;
 import io.yike.booking.facilities.domain.Rules;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -31,14 +32,12 @@ public class ClaimUnits {
 
     private final Claims claims;
     private final Resources resources;
-    private final BookingSettings settings;
     private final Ids ids;
     private final Clock clock;
 
-    ClaimUnits(Claims claims, Resources resources, BookingSettings settings, Ids ids, Clock clock) {
+    ClaimUnits(Claims claims, Resources resources, Ids ids, Clock clock) {
         this.claims = claims;
         this.resources = resources;
-        this.settings = settings;
         this.ids = ids;
         this.clock = clock;
     }
@@ -106,46 +105,87 @@ public class ClaimUnits {
     public Optional<Plan> plan(LockedUnits lockedUnits, UUID bookingId, List<Span> times) {
         Instant now = clock.instant();
         Map<UUID, List<Claim>> neededClaimsByResource = neededClaims(lockedUnits, bookingId, times);
-        List<Claim> activeClaims = claims.active(neededClaimsByResource.keySet(), now, now.plus(settings.overdueFor()));
+        List<Claim> activeClaims = claims.withGrace(neededClaimsByResource.keySet(), now);
         List<Claim> added = new ArrayList<>();
         List<Claim> exchanged = new ArrayList<>();
         for (Map.Entry<UUID, List<Claim>> leaf : neededClaimsByResource.entrySet()) {
-            List<Claim> otherClaims = activeClaims.stream()
-                    .filter(claim -> claim.resourceId().equals(leaf.getKey())
-                            && !claim.bookingId().equals(bookingId))
-                    .toList();
-            List<Claim> all = new ArrayList<>(UnitAllocation.affectedBy(
-                    leaf.getValue().stream().map(Claim::blocked).toList(), otherClaims));
-            Map<UUID, Claim> previousClaimsById = new LinkedHashMap<>();
-            all.forEach(claim -> previousClaimsById.put(claim.id(), claim));
-            all.addAll(leaf.getValue());
-            Optional<List<Claim>> allocated =
-                    UnitAllocation.of(lockedUnits.units().getOrDefault(leaf.getKey(), List.of()), all);
-            if (allocated.isEmpty()) {
+            List<UUID> units = lockedUnits.units().getOrDefault(leaf.getKey(), List.of());
+            List<Claim> needed = leaf.getValue();
+            List<Claim> others = othersOf(bookingId, leaf.getKey(), activeClaims);
+            // Bookings that wait for an overdue or damaged unit must not block a time at which a unit is free.
+            Optional<Plan> plan = allocate(units, needed, others)
+                    .or(() -> areFree(units, needed, others)
+                            ? allocate(
+                                    units,
+                                    needed,
+                                    othersOf(bookingId, leaf.getKey(), claims.stored(Set.of(leaf.getKey()), now))
+                                            .stream()
+                                            .filter(claim -> claim.out() || units.contains(claim.unitId()))
+                                            .toList())
+                            : Optional.empty());
+            if (plan.isEmpty()) {
                 return Optional.empty();
             }
-            for (Claim claim : allocated.get()) {
-                Claim previous = previousClaimsById.get(claim.id());
-                if (previous == null) {
-                    added.add(claim);
-                } else if (!previous.equals(claim)) {
-                    exchanged.add(claim);
-                }
-            }
+            added.addAll(plan.get().added());
+            exchanged.addAll(plan.get().exchanged());
         }
         return Optional.of(new Plan(added, exchanged));
+    }
+
+    private static List<Claim> othersOf(UUID bookingId, UUID resourceId, List<Claim> all) {
+        return all.stream()
+                .filter(claim -> claim.resourceId().equals(resourceId)
+                        && !claim.bookingId().equals(bookingId))
+                .toList();
+    }
+
+    private static Optional<Plan> allocate(List<UUID> units, List<Claim> needed, List<Claim> others) {
+        List<Claim> all = new ArrayList<>(
+                UnitAllocation.affectedBy(needed.stream().map(Claim::blocked).toList(), others));
+        Set<Claim> unchanged = Set.copyOf(all);
+        Set<UUID> neededIds = needed.stream().map(Claim::id).collect(Collectors.toSet());
+        all.addAll(needed);
+        return UnitAllocation.of(units, all)
+                .map(allocated -> new Plan(
+                        allocated.stream()
+                                .filter(claim -> neededIds.contains(claim.id()))
+                                .toList(),
+                        allocated.stream()
+                                .filter(claim -> !neededIds.contains(claim.id()) && !unchanged.contains(claim))
+                                .toList()));
+    }
+
+    /// Whether the claims of one resource fit among the others, counted as the free times count them.
+    private static boolean areFree(List<UUID> units, List<Claim> needed, List<Claim> others) {
+        List<Span> taken = others.stream().map(Claim::blocked).toList();
+        return needed.stream().collect(Collectors.groupingBy(Claim::blocked)).values().stream()
+                .allMatch(alike -> new Pool(alike.getFirst().resourceId(), units.size(), alike.size(), taken)
+                                .freeThroughout(alike.getFirst().blocked())
+                        >= alike.size());
     }
 
     /// Returns the claim changes that make room for these started claims, or empty if no allocation exists.
     ///
     /// @param lockedUnits the result of [#lock]
-    Optional<List<Claim>> makeRoomFor(LockedUnits lockedUnits, List<Claim> startedClaims) {
+    /// @param formerEnd the end of their booking before it is extended
+    Optional<List<Claim>> makeRoomFor(LockedUnits lockedUnits, List<Claim> startedClaims, Instant formerEnd) {
         Instant now = clock.instant();
         Set<UUID> resourceIds = startedClaims.stream().map(Claim::resourceId).collect(Collectors.toSet());
-        return reallocate(
-                lockedUnits.units(),
-                claims.active(resourceIds, now, now.plus(settings.overdueFor())),
-                startedClaims.stream().map(Claim::handedOut).toList());
+        List<Claim> out = startedClaims.stream().map(Claim::handedOut).toList();
+        List<Claim> activeClaims = claims.withGrace(resourceIds, now);
+        Instant addedFrom = formerEnd.isAfter(now) ? formerEnd : now;
+        Predicate<List<Claim>> isAddedTimeFree = own -> areFree(
+                lockedUnits.units().getOrDefault(own.getFirst().resourceId(), List.of()),
+                own.stream()
+                        .map(claim -> claim.withSpan(
+                                new Span(addedFrom, claim.blocked().end())))
+                        .toList(),
+                othersOf(own.getFirst().bookingId(), own.getFirst().resourceId(), activeClaims));
+        return reallocate(lockedUnits.units(), activeClaims, out)
+                .or(() -> out.stream().collect(Collectors.groupingBy(Claim::resourceId)).values().stream()
+                                .allMatch(isAddedTimeFree)
+                        ? reallocate(lockedUnits.units(), claims.stored(resourceIds, now), out)
+                        : Optional.empty());
     }
 
     /// Returns the claim changes that let the claims in `out` keep their units, or empty if no allocation exists.

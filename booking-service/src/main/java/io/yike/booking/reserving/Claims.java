@@ -1,10 +1,12 @@
 package io.yike.booking.reserving;
 
+import io.yike.booking.BookingSettings;
+import io.yike.booking.availability.Occupancy;
 import io.yike.booking.facilities.Ranges;
 import io.yike.booking.facilities.domain.Condition;
+import io.yike.booking.facilities.domain.OverdueTerms.UnitOut;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -47,11 +50,15 @@ public class Claims {
             """;
 
     private final JdbcClient jdbc;
+    private final Occupancy occupancy;
+    private final BookingSettings settings;
 
     private record UnitOf(UUID unitId, UUID resourceId) {}
 
-    Claims(JdbcClient jdbc) {
+    Claims(JdbcClient jdbc, Occupancy occupancy, BookingSettings settings) {
         this.jdbc = jdbc;
+        this.occupancy = occupancy;
+        this.settings = settings;
     }
 
     /// Locks the usable units in id order, and returns them by resource. Until the transaction ends, no other
@@ -71,66 +78,39 @@ public class Claims {
                         UnitOf::resourceId, Collectors.mapping(UnitOf::unitId, Collectors.toList())));
     }
 
-    /// Returns the active claims of these resources. An overdue unit is assumed to stay out until `backAt`. A claim
-    /// that has ended but is not released yet counts as handed out, so that it is neither moved nor overlapped.
-    public List<Claim> active(Collection<UUID> resourceIds, Instant now, Instant backAt) {
-        List<Claim> stored = stored(resourceIds, now, backAt);
-        if (!backAt.isAfter(now) || stored.stream().noneMatch(Claim::out)) {
-            return stored;
-        }
-        Map<UUID, Instant> dueTimes = dueTimesOfShortClaims(resourceIds);
-        return stored.stream()
-                .map(claim -> lastingUntil(claim, dueTimes.getOrDefault(claim.id(), Instant.MIN)))
-                .toList();
-    }
-
-    /// Returns a handed-out claim that is not stored yet as [#active] will return it.
-    public static Claim asActive(Claim out, Instant due, Instant now, Instant backAt) {
-        return lastingUntil(pinIfEnded(out, now, backAt), due);
-    }
-
-    private static Claim lastingUntil(Claim claim, Instant end) {
-        return end.isAfter(claim.blocked().end())
-                ? claim.withSpan(new Span(claim.blocked().start(), end))
-                : claim;
-    }
-
-    /// Returns when the units are due whose claims end before that, by claim id. The claim of a loan that was recorded
-    /// afterwards ends where that of a booking which it delays begins, because claims cannot overlap.
-    private Map<UUID, Instant> dueTimesOfShortClaims(Collection<UUID> resourceIds) {
+    /// Returns the active claims of these resources as they are stored, so that none overlap. A claim that has ended
+    /// but is not released yet counts as handed out, so that it is neither moved nor overlapped.
+    public List<Claim> stored(Collection<UUID> resourceIds, Instant now) {
         return jdbc
-                .sql("""
-                        select claim.id, upper(booking.during) as due
-                        from claim join possession on possession.claim_id = claim.id
-                            join booking on booking.id = claim.booking_id
-                        where claim.active and claim.resource_id = any(:ids) and upper(blocked) < upper(booking.during)
-                        """)
-                .param("ids", resourceIds.toArray(UUID[]::new))
-                .query(Row.to(row -> Map.entry(row.uuid("id"), row.instant("due"))))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
-
-    private List<Claim> stored(Collection<UUID> resourceIds, Instant now, Instant backAt) {
-        return jdbc
-                .sql(COLUMNS + """
-                        where active and resource_id = any(:ids)
-                        """)
+                .sql(COLUMNS + "where active and resource_id = any(:ids)")
                 .param("ids", resourceIds.toArray(UUID[]::new))
                 .query(Row.to(Claims::claim))
                 .list()
                 .stream()
-                .map(claim -> pinIfEnded(claim, now, backAt))
+                .map(claim -> claim.blocked().end().isAfter(now) ? claim : claim.handedOut())
                 .toList();
     }
 
-    /// Pins an ended claim to its unit. If the unit is still handed out, the claim is extended until `backAt`.
-    private static Claim pinIfEnded(Claim claim, Instant now, Instant backAt) {
-        if (claim.blocked().end().isAfter(now)) {
-            return claim;
+    /// Like [#stored], with each unit that is out until [OverdueTerms#expectedAt].
+    public List<Claim> expected(Collection<UUID> resourceIds, Instant now) {
+        return until(resourceIds, now, unit -> settings.overdueTerms().expectedAt(unit, now));
+    }
+
+    /// Like [#stored], with each unit that is out until [OverdueTerms#bookableFrom].
+    public List<Claim> withGrace(Collection<UUID> resourceIds, Instant now) {
+        return until(resourceIds, now, unit -> settings.overdueTerms().bookableFrom(unit, now));
+    }
+
+    private List<Claim> until(Collection<UUID> resourceIds, Instant now, Function<UnitOut, Instant> backAt) {
+        List<Claim> stored = stored(resourceIds, now);
+        if (stored.stream().noneMatch(Claim::out)) {
+            return stored;
         }
-        return claim.out() ? lastingUntil(claim, backAt) : claim.handedOut();
+        Map<UUID, Instant> ends =
+                occupancy.unitsOut(resourceIds).stream().collect(Collectors.toMap(UnitOut::claimId, backAt));
+        return stored.stream()
+                .map(claim -> claim.lastingUntil(ends.getOrDefault(claim.id(), Instant.MIN)))
+                .toList();
     }
 
     /// Returns the active claims of a booking.
@@ -286,7 +266,7 @@ public class Claims {
         jdbc.sql("update claim set active = false where id = :claimId")
                 .param("claimId", claim.id())
                 .update();
-        jdbc.sql("update unit set condition = :condition, retired = retired or :lost where id = :unitId")
+        jdbc.sql("update unit set condition = :condition, retired = retired or :lost, lost = :lost where id = :unitId")
                 .param("lost", returned.lost())
                 .param("condition", WireValues.wireValue(returned.condition()))
                 .param("unitId", claim.unitId())

@@ -93,7 +93,7 @@ public class ConfirmBooking {
     public Optional<Decision> confirmUnpaid(UUID bookingId, boolean byKeeper) {
         return changeBooking.change(bookingId, booking -> {
             if (booking.state() instanceof BookingState.Held && booking.charges() != null) {
-                if (!counterPayments.isOffered(booking)) {
+                if (!counterPayments.isOffered(booking, byKeeper)) {
                     return new Decision.Denied(PaymentRefusal.PAYMENT_METHOD_NOT_OFFERED);
                 }
                 List<Payment> active = payments.lockAll(booking.id()).stream()

@@ -8,6 +8,7 @@ import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Decision;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +22,21 @@ public class ConfirmSeries {
     private final Bookings bookings;
     private final ConfirmBooking confirmBooking;
     private final ChangeBooking changeBooking;
+    private final CounterPayments counterPayments;
 
-    ConfirmSeries(Bookings bookings, ConfirmBooking confirmBooking, ChangeBooking changeBooking) {
+    ConfirmSeries(
+            Bookings bookings,
+            ConfirmBooking confirmBooking,
+            ChangeBooking changeBooking,
+            CounterPayments counterPayments) {
         this.bookings = bookings;
         this.confirmBooking = confirmBooking;
         this.changeBooking = changeBooking;
+        this.counterPayments = counterPayments;
     }
 
-    /// Confirms every held date. All of them have the same resources, so a refusal of the first stops the rest.
+    /// Confirms every held date, and records a keeper's cash for the unpaid ones. All of them have the same resources,
+    /// so a refusal of the first stops the rest.
     ///
     /// @param paymentChoice null if the dates are free, or are paid at the counter
     /// @return the refusal; empty on success
@@ -42,8 +50,9 @@ public class ConfirmSeries {
         if (series.stream().allMatch(booking -> booking.state() instanceof BookingState.Ended)) {
             return Optional.of(StateRefusal.BOOKING_ENDED);
         }
+        Set<UUID> paidNow = byKeeper && paymentChoice != null ? counterPayments.unpaid(series) : Set.of();
         for (Booking booking : series) {
-            if (booking.state() instanceof BookingState.Held) {
+            if (booking.state() instanceof BookingState.Held || paidNow.contains(booking.id())) {
                 Optional<Decision> decision = isPaidLater
                         ? confirmBooking.confirmUnpaid(booking.id(), byKeeper)
                         : confirmBooking.confirm(booking.id(), paymentChoice, byKeeper);

@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/// Payment on arrival, for a facility that is not paid online. Such a booking is confirmed before it is paid. Until
+/// Payment on arrival, for a booking that is not paid online. Such a booking is confirmed before it is paid. Until
 /// the keeper has the cash, it has no access code, is not handed out, and is cancelled free of charge.
 @Component
 public class CounterPayments {
@@ -51,9 +51,10 @@ public class CounterPayments {
 
     /// Whether residents may pay on arrival. That is allowed only without online payment, because keepers
     /// otherwise rely on prepayment for their cancellation terms. A visit's worker can always be paid on arrival,
-    /// and a borrower without an account has no other way.
-    public boolean isOffered(Booking booking) {
+    /// and a borrower without an account has no other way. Nor has a resident for whom the keeper books.
+    public boolean isOffered(Booking booking, boolean byKeeper) {
         return booking.isVisit()
+                || (byKeeper && booking.consent() != null)
                 || (!provider.isConfigured() && !payees.takesCheckouts(booking.facilityId()))
                 || borrowers.isUnlinked(booking.facilityId(), booking.residentId());
     }
@@ -71,7 +72,7 @@ public class CounterPayments {
     }
 
     /// Returns the ids of the unpaid bookings among these.
-    Set<UUID> unpaid(List<Booking> bookings) {
+    public Set<UUID> unpaid(List<Booking> bookings) {
         List<Booking> priced =
                 bookings.stream().filter(booking -> booking.charges() != null).toList();
         Map<UUID, List<Payment>> paid =

@@ -34,6 +34,17 @@ public class Disruptions {
                 .list();
     }
 
+    /// Returns the ids of the upcoming bookings, among these, whose item is missing.
+    public Set<UUID> stillDelayed(List<UUID> bookingIds) {
+        return jdbc.sql("""
+                        select id from booking
+                        where id = any(:ids) and delayed and not delay_over and state in ('held', 'requested', 'confirmed')
+                        """)
+                .param("ids", bookingIds.toArray(UUID[]::new))
+                .query(Row.to(row -> row.uuid("id")))
+                .set();
+    }
+
     /// Records that the item of a locked, delayed booking is available again. The booking stays free to cancel or miss,
     /// because its resident may have made other plans.
     ///

@@ -1,6 +1,5 @@
 package io.yike.booking.reserving;
 
-import io.yike.booking.BookingSettings;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.booking.reserving.domain.UnitAllocation;
 import io.yike.contracts.event.BookingCorrected;
@@ -29,7 +28,6 @@ public class EndDelays {
     private final BookingNotices notices;
     private final Claims claims;
     private final Deadlines deadlines;
-    private final BookingSettings settings;
     private final Clock clock;
 
     EndDelays(
@@ -38,14 +36,12 @@ public class EndDelays {
             BookingNotices notices,
             Claims claims,
             Deadlines deadlines,
-            BookingSettings settings,
             Clock clock) {
         this.bookings = bookings;
         this.disruptions = disruptions;
         this.notices = notices;
         this.claims = claims;
         this.deadlines = deadlines;
-        this.settings = settings;
         this.clock = clock;
     }
 
@@ -62,11 +58,13 @@ public class EndDelays {
         delayed.forEach(bookings::findLocked);
         Instant now = clock.instant();
         List<UUID> units = claims.lockUnits(Set.of(resourceId)).getOrDefault(resourceId, List.of());
-        List<Claim> active = claims.active(Set.of(resourceId), now, now.plus(settings.overdueFor()));
+        List<Claim> active = claims.expected(Set.of(resourceId), now);
         Map<Boolean, List<Claim>> byHavingUnit = active.stream()
                 .collect(Collectors.partitioningBy(claim -> claim.out() || units.contains(claim.unitId())));
         Optional<List<Claim>> allocated = UnitAllocation.of(units, byHavingUnit.getOrDefault(true, List.of()));
         if (allocated.isEmpty()) {
+            // Other units are still overdue. A booking gets its unit when it is handed out.
+            announce(delayed, UnitAllocation.unserved(units, active));
             return;
         }
         List<Claim> served = allocated.get();
@@ -84,6 +82,10 @@ public class EndDelays {
         Set<Claim> unchanged = Set.copyOf(active);
         claims.change(
                 served.stream().filter(claim -> !unchanged.contains(claim)).toList());
+        announce(delayed, stillDelayed);
+    }
+
+    private void announce(List<UUID> delayed, Set<UUID> stillDelayed) {
         for (UUID id : delayed) {
             if (!stillDelayed.contains(id) && disruptions.markAvailableAgain(id)) {
                 notices.publishCorrected(id, BookingCorrected.Reason.AVAILABLE_AGAIN, null);

@@ -115,11 +115,13 @@ public class FreedTimes implements WaitingListOffers {
                 times.stream().map(Span::end).max(Instant::compareTo).orElseThrow());
     }
 
-    /// Returns the time that the booking frees. An overdue booking also blocked the time until now.
+    /// Returns the time that the booking frees. An overdue booking also blocked the time until the end of the grace.
     private Span freedSpan(Booking booking) {
         Instant now = clock.instant();
         Span span = booking.span();
-        return span.end().isBefore(now) ? new Span(span.start(), now) : span;
+        return span.end().isBefore(now)
+                ? new Span(span.start(), settings.overdueTerms().endOfGrace(now))
+                : span;
     }
 
     private List<WaitingListEntry> entriesFor(UUID facilityId, UUID resourceId) {
@@ -184,10 +186,10 @@ public class FreedTimes implements WaitingListOffers {
         for (WaitingListEntry waiting : entries) {
             Book.Request request = new Book.Request(
                     waiting.residentId(),
-                    null,
+                    waiting.residentName(),
                     waiting.sign(),
                     waiting.span(),
-                    1,
+                    waiting.people(),
                     List.of(new Line(waiting.resourceId(), waiting.quantity())),
                     "waiting-list",
                     null,

@@ -66,16 +66,24 @@ public class ManageWaitingList {
         record BadTime(TimeRefusal why) implements JoinResult {}
     }
 
+    /// What the resident entered for the booking that they wait for.
+    public record Wish(
+            Span span,
+            int quantity,
+            int people,
+            @Nullable String residentName,
+            @Nullable String sign) {}
+
     @Transactional
-    public JoinResult join(
-            Facility facility, Resource resource, UUID residentId, Span span, int quantity, @Nullable String sign) {
+    public JoinResult join(Facility facility, Resource resource, UUID residentId, Wish wish) {
+        Span span = wish.span();
         Instant now = clock.instant();
         Optional<TimeRefusal> refused = TimeRules.findRefusal(findFreeTimes.terms(facility, resource), span, now);
         if (refused.isPresent()) {
             return new JoinResult.BadTime(refused.get());
         }
         Optional<LineRefusal> lineRefusal =
-                book.findPermanentRefusal(new RequestedResource(resource, quantity), residentId);
+                book.findPermanentRefusal(new RequestedResource(resource, wish.quantity()), wish.people(), residentId);
         if (lineRefusal.isPresent()) {
             return new JoinResult.NotBookable(lineRefusal.get());
         }
@@ -84,9 +92,11 @@ public class ManageWaitingList {
                 facility.id(),
                 resource.id(),
                 residentId,
+                wish.residentName(),
                 span,
-                quantity,
-                sign,
+                wish.quantity(),
+                wish.people(),
+                wish.sign(),
                 new WaitingState.Waiting(),
                 now);
         if (!lists.add(waiting)) {

@@ -8,7 +8,6 @@ import io.yike.booking.reserving.domain.UnitAllocation;
 import io.yike.kit.deadline.Deadlines;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,12 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Gives the next bookings another unit when a unit is overdue, or marks them as delayed. An overdue unit is assumed
-/// to stay out for `overdueFor`; if it is still out then, this runs again.
+/// Gives the next bookings another unit when a unit is overdue, or marks them as delayed. It runs again after
+/// `overdueFor`, because the time at which the unit is expected back moves on.
 @Component
 public class ReassignUnits {
 
@@ -53,14 +53,19 @@ public class ReassignUnits {
     /// Reassigns the units that follow an overdue booking, which the caller has locked.
     void reassign(Booking overdue) {
         Instant now = clock.instant();
-        Instant backAt = now.plus(settings.overdueFor());
+        Instant nextCheck = now.plus(settings.overdueFor());
         Set<UUID> resourceIds = claims.of(overdue.id()).stream()
                 .filter(Claim::out)
                 .map(Claim::resourceId)
                 .collect(Collectors.toSet());
+        List<Claim> expected = claims.expected(resourceIds, now);
+        Instant backAt = expected.stream()
+                .filter(claim -> claim.bookingId().equals(overdue.id()))
+                .map(claim -> claim.blocked().end())
+                .reduce(nextCheck, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()));
         // Lock the affected bookings before the units, to avoid deadlocks.
         Map<UUID, Booking> nextBookingsById = new HashMap<>();
-        claims.active(resourceIds, now, backAt).stream()
+        expected.stream()
                 .filter(claim -> !claim.out() && claim.blocked().start().isBefore(backAt))
                 .map(Claim::bookingId)
                 .distinct()
@@ -71,7 +76,7 @@ public class ReassignUnits {
         Set<UUID> delayedBookingIds = new HashSet<>();
         for (UUID pool : resourceIds) {
             delayedBookingIds.addAll(
-                    reallocate(units.getOrDefault(pool, List.of()), claims.active(Set.of(pool), now, backAt), backAt));
+                    reallocate(units.getOrDefault(pool, List.of()), claims.expected(Set.of(pool), now)));
         }
         delayedBookingIds.stream()
                 .sorted()
@@ -80,37 +85,24 @@ public class ReassignUnits {
         // A unit counts as missing only once the buffer after its booking is over too.
         Instant recheckAt = claims.of(overdue.id()).stream()
                 .map(claim -> claim.blocked().end())
-                .filter(end -> end.isAfter(now) && end.isBefore(backAt))
+                .filter(end -> end.isAfter(now) && end.isBefore(nextCheck))
                 .min(Comparator.naturalOrder())
-                .orElse(backAt);
+                .orElse(nextCheck);
         deadlines.set(LATE, overdue.id().toString(), recheckAt);
     }
 
-    /// Assigns the available units to the claims.
+    /// Assigns the available units to the claims, if they suffice for all.
     ///
-    /// @return the bookings that get no unit before `backAt`; the earliest are chosen first
-    private Set<UUID> reallocate(List<UUID> units, List<Claim> activeClaims, Instant backAt) {
-        Set<UUID> delayedBookingIds = new HashSet<>();
-        Map<UUID, Claim> previousClaimsById = new HashMap<>();
-        activeClaims.forEach(claim -> previousClaimsById.put(claim.id(), claim));
-        List<Claim> remainingClaims = new ArrayList<>(activeClaims);
-        Optional<List<Claim>> allocated = UnitAllocation.of(units, remainingClaims);
-        while (allocated.isEmpty()) {
-            Optional<Claim> first = remainingClaims.stream()
-                    .filter(claim -> !claim.out() && claim.blocked().start().isBefore(backAt))
-                    .min(Comparator.comparing((Claim claim) -> claim.blocked().start())
-                            .thenComparing(Claim::id));
-            if (first.isEmpty()) {
-                return delayedBookingIds;
-            }
-            remainingClaims.remove(first.get());
-            delayedBookingIds.add(first.get().bookingId());
-            allocated = UnitAllocation.of(units, remainingClaims);
+    /// @return the bookings that get no unit
+    private Set<UUID> reallocate(List<UUID> units, List<Claim> activeClaims) {
+        Optional<List<Claim>> allocated = UnitAllocation.of(units, activeClaims);
+        if (allocated.isEmpty()) {
+            return UnitAllocation.unserved(units, activeClaims);
         }
+        Set<Claim> unchanged = Set.copyOf(activeClaims);
         claims.change(allocated.get().stream()
-                .filter(claim -> !claim.out() && !claim.equals(previousClaimsById.get(claim.id())))
-                .filter(claim -> delayedBookingIds.isEmpty())
+                .filter(claim -> !unchanged.contains(claim))
                 .toList());
-        return delayedBookingIds;
+        return Set.of();
     }
 }

@@ -1,6 +1,7 @@
 package io.yike.booking.reserving;
 
 import io.yike.booking.availability.FindFreeTimes;
+import io.yike.booking.availability.domain.LoanCalendar;
 import io.yike.booking.availability.domain.TimeConstraints;
 import io.yike.booking.facilities.Closures;
 import io.yike.booking.facilities.Facilities;
@@ -199,9 +200,15 @@ class SettleClosure implements Closures {
     /// Makes a loan due on the next open day. That fails if another booking needs its units, or if its start is
     /// closed too.
     private boolean postpone(Booking loan, Edit edit) {
-        for (Instant end : edit.after()
-                .times(loan.lines().getFirst().resourceId())
-                .nextReturnTimes(loan.span().end())) {
+        boolean isByDays = loan.lines().stream()
+                .allMatch(line -> edit.after()
+                                .resource(line.resourceId())
+                                .profile()
+                                .rules()
+                                .loan()
+                        != null);
+        for (Instant end : LoanCalendar.of(edit.after().facility())
+                .nextReturnTimes(loan.span().end(), isByDays)) {
             if (moveBooking.postponeReturn(loan, end)) {
                 return true;
             }

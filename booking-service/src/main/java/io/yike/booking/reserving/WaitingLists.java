@@ -87,9 +87,9 @@ public class WaitingLists {
     public boolean add(WaitingListEntry waiting) {
         return jdbc.sql("""
                         insert into waiting (id, resource_id, facility_id, resident_id, during, quantity, state,
-                            created_at, sign)
+                            created_at, sign, resident_name, people)
                         values (:id, :resourceId, :facilityId, :residentId, tstzrange(:start, :end), :quantity,
-                            'waiting', :createdAt, :sign)
+                            'waiting', :createdAt, :sign, :residentName, :people)
                         on conflict do nothing
                         """)
                         .param("id", waiting.id())
@@ -100,6 +100,8 @@ public class WaitingLists {
                         .param("end", Row.utc(waiting.span().end()))
                         .param("quantity", waiting.quantity())
                         .param("sign", waiting.sign())
+                        .param("residentName", waiting.residentName())
+                        .param("people", waiting.people())
                         .param("createdAt", Row.utc(waiting.createdAt()))
                         .update()
                 == 1;
@@ -161,8 +163,10 @@ public class WaitingLists {
                 row.uuid("facility_id"),
                 row.uuid("resource_id"),
                 row.uuid("resident_id"),
+                row.findText("resident_name").orElse(null),
                 Ranges.span(row, "during"),
                 row.integer("quantity"),
+                row.integer("people"),
                 row.findText("sign").orElse(null),
                 state(row),
                 row.instant("created_at"));

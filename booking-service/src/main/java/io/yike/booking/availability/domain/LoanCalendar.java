@@ -70,6 +70,24 @@ public record LoanCalendar(OpeningHours hours, ZoneId zone) {
                 .orElse(span.end());
     }
 
+    /// Returns the times at which a loan can end instead of a closed time, the best first: the closing time of the next
+    /// open day, then its opening time. Empty if no day opens within a year.
+    ///
+    /// @param isByDays false for a loan by the hour, which first tries to keep its time of day
+    public List<Instant> nextReturnTimes(Instant closed, boolean isByDays) {
+        return hours.openings(new Span(closed, closed.plus(TimeRules.LONGEST_BOOKING)), zone).stream()
+                .findFirst()
+                .map(open -> {
+                    LocalDate day = dayOf(open.start());
+                    Instant sameTime = day.atTime(LocalTime.ofInstant(closed, zone))
+                            .atZone(zone)
+                            .toInstant();
+                    boolean keepsTime = !isByDays && openings(day).stream().anyMatch(each -> each.touches(sameTime));
+                    return List.of(keepsTime ? sameTime : endOn(day), open.start());
+                })
+                .orElse(List.of());
+    }
+
     /// Returns the time of a loan that is collected on this day; empty if the day has no opening time left.
     public Optional<Span> loanOn(LocalDate day, int days, Instant notBefore) {
         long step = START_STEP.toSeconds();

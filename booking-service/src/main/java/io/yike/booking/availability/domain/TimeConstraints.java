@@ -5,8 +5,6 @@ import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 
@@ -42,23 +40,6 @@ public record TimeConstraints(ZoneId zone, OpeningHours hours, Rules rules, List
     public boolean isOpenForReturn(Instant at) {
         return hours.openings(new Span(at.minus(A_MINUTE), at.plus(A_MINUTE)), zone).stream()
                 .anyMatch(open -> open.touches(at));
-    }
-
-    /// Returns the times at which a loan can end instead of a closed time, the best first: the same time of day on
-    /// the next open day, or else its closing time; then its opening time. Empty if no day opens within a year.
-    public List<Instant> nextReturnTimes(Instant closed) {
-        return hours.openings(new Span(closed, closed.plus(TimeRules.LONGEST_BOOKING)), zone).stream()
-                .findFirst()
-                .map(open -> {
-                    LocalDate day = LocalDate.ofInstant(open.start(), zone);
-                    Instant sameTime = day.atTime(LocalTime.ofInstant(closed, zone))
-                            .atZone(zone)
-                            .toInstant();
-                    Instant midnight = day.plusDays(1).atStartOfDay(zone).toInstant();
-                    Instant closing = open.end().isBefore(midnight) ? open.end() : midnight;
-                    return List.of(open.touches(sameTime) ? sameTime : closing, open.start());
-                })
-                .orElse(List.of());
     }
 
     /// Returns the span's length in local wall-clock time.

@@ -65,8 +65,9 @@ class BorrowersController implements BorrowersApi {
                 fetchLimit ->
                         borrowers.list(facilityId, Objects.requireNonNullElse(q, ""), Page.after(cursor), fetchLimit),
                 borrower -> new Cursor(borrower.createdAt(), borrower.residentId()));
-        return ResponseEntity.ok(
-                new BorrowerPageJson(wire.wire(facilityId, page.items())).nextCursor(page.nextCursor()));
+        return ResponseEntity.ok(new BorrowerPageJson(wire.wire(facilityId, page.items()))
+                .nextCursor(page.nextCursor())
+                .groups(q == null && cursor == null ? borrowers.groups(facilityId) : null));
     }
 
     @Override
@@ -106,6 +107,8 @@ class BorrowersController implements BorrowersApi {
                 case ERASED -> ResponseEntity.noContent().build();
                 case UNKNOWN -> throw Refusals.notFound();
                 case LINKED -> throw linked();
+                case IS_OWED_CASH ->
+                    throw Refusals.conflict("borrower_is_owed_cash", "The facility owes the borrower cash");
                 case HAS_LOANS ->
                     throw Refusals.conflict("borrower_has_loans", "The borrower has not returned everything");
             };

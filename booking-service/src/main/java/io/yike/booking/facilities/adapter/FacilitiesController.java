@@ -65,6 +65,7 @@ class FacilitiesController implements FacilitiesApi {
     private final BookingSettings settings;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
+    private final ResourceWire resourceWire;
 
     FacilitiesController(
             FacilityPayees payees,
@@ -77,7 +78,8 @@ class FacilitiesController implements FacilitiesApi {
             ResourcePhotos photos,
             BookingSettings settings,
             Idempotency idempotency,
-            CurrentCaller currentCaller) {
+            CurrentCaller currentCaller,
+            ResourceWire resourceWire) {
         this.facilities = facilities;
         this.resources = resources;
         this.payees = payees;
@@ -89,6 +91,7 @@ class FacilitiesController implements FacilitiesApi {
         this.settings = settings;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
+        this.resourceWire = resourceWire;
     }
 
     @Override
@@ -172,7 +175,7 @@ class FacilitiesController implements FacilitiesApi {
                                     facility, FacilityWire.kind(request.getKind()), request.getParentId(), profile)));
                     return ResponseEntity.created(URI.create("/v1/resources/" + resource.id()))
                             .eTag(EntityTag.of(resource.version()))
-                            .body(ResourceWire.resource(resource));
+                            .body(resourceWire.wire(resource));
                 });
     }
 
@@ -206,10 +209,8 @@ class FacilitiesController implements FacilitiesApi {
     @Override
     public ResponseEntity<ResourceListJson> listResources(UUID facilityId) {
         facility(facilityId);
-        return ResponseEntity.ok(new ResourceListJson(resources.list(facilityId).stream()
-                .filter(Guests::isVisible)
-                .map(ResourceWire::resource)
-                .toList()));
+        return ResponseEntity.ok(new ResourceListJson(resourceWire.wire(
+                resources.list(facilityId).stream().filter(Guests::isVisible).toList())));
     }
 
     @Override
@@ -299,7 +300,7 @@ class FacilitiesController implements FacilitiesApi {
         return ResponseEntity.ok().eTag(EntityTag.of(facility.version())).body(FacilityWire.facility(facility));
     }
 
-    private static ResponseEntity<ResourceJson> withETag(Resource resource) {
-        return ResponseEntity.ok().eTag(EntityTag.of(resource.version())).body(ResourceWire.resource(resource));
+    private ResponseEntity<ResourceJson> withETag(Resource resource) {
+        return ResponseEntity.ok().eTag(EntityTag.of(resource.version())).body(resourceWire.wire(resource));
     }
 }

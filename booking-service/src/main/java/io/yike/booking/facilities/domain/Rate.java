@@ -34,11 +34,11 @@ public record Rate(
         return fromMinute == 0 && toMinute == MINUTES_PER_DAY;
     }
 
+    /// Hours that pass midnight belong to the day on which they begin.
     boolean matches(DayOfWeek day, int minute, Set<String> groups) {
-        return (days.isEmpty() || days.contains(day))
+        boolean isAfterMidnight = toMinute <= fromMinute && minute < toMinute;
+        return (days.isEmpty() || days.contains(isAfterMidnight ? day.minus(1) : day))
                 && (group == null || groups.contains(group))
-                && (fromMinute < toMinute
-                        ? minute >= fromMinute && minute < toMinute
-                        : minute >= fromMinute || minute < toMinute);
+                && (isAfterMidnight || (minute >= fromMinute && (minute < toMinute || toMinute <= fromMinute)));
     }
 }

@@ -40,7 +40,7 @@ public class BorrowerWire {
     }
 
     /// Runs a change of a borrower, and refuses it if the member number is taken.
-    public static Borrower saved(Supplier<Borrower> change) {
+    public static <T> T saved(Supplier<T> change) {
         try {
             return change.get();
         } catch (Borrowers.NumberTaken taken) {

@@ -14,6 +14,7 @@ import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.DeskLoan;
+import io.yike.booking.reserving.lending.DeskPlan;
 import io.yike.booking.reserving.lending.LendAtDesk;
 import io.yike.booking.wire.Refusals;
 import io.yike.facts.CityFacts;
@@ -122,7 +123,7 @@ class LoanList implements ListKind {
         Map<UUID, Booking> loansByUnit = runningLoans(unitIds);
         Set<UUID> everReturned = claims.everReturned(unitIds);
         List<Borrower> newBorrowers = new ArrayList<>();
-        List<LendAtDesk.Request> added = new ArrayList<>();
+        List<DeskPlan.Request> added = new ArrayList<>();
         for (TableRow row : file.rows()) {
             try {
                 Borrower.Details person = people.read(row);
@@ -164,7 +165,7 @@ class LoanList implements ListKind {
                                 ListedPeople.keys(person), borrower.residentId(), ListedPeople.preview(person));
                     }
                     added.add(
-                            new LendAtDesk.Request(borrower, new DeskLoan(unit.id(), span.start(), span.end(), true)));
+                            new DeskPlan.Request(borrower, new DeskLoan.Earlier(unit.id(), span.start(), span.end())));
                 }
                 listed.add(unit.id());
                 earlier.remember(key, unit.id(), Map.of());
@@ -179,8 +180,7 @@ class LoanList implements ListKind {
         if (!file.isDryRun()) {
             borrowers.addAll(newBorrowers);
             earlierPeople.save();
-            if (!lendAtDesk.lend(facility, added, file.upload().actor()).stream()
-                    .allMatch(LendAtDesk.Lending.Lent.class::isInstance)) {
+            if (lendAtDesk.recordAll(facility, added, file.upload().actor()).isPresent()) {
                 throw Refusals.changedMeanwhile();
             }
         }
@@ -241,11 +241,10 @@ class LoanList implements ListKind {
         LocalDate today = calendar.dayOf(now);
         Optional<LocalDate> due = day(row, "due", dates);
         Optional<LocalDate> first = day(row, "start", dates).or(() -> due.filter(today::isAfter));
-        Span span = new DeskLoan(
+        Span span = new DeskLoan.Earlier(
                         unit.id(),
                         calendar.startOn(first.orElse(today), now),
-                        due.map(calendar::endOn).orElse(null),
-                        true)
+                        due.map(calendar::endOn).orElse(null))
                 .time(tool.profile().rules(), calendar, now)
                 .orElseThrow(() -> new UnusableRow("loan_dates_invalid"));
         // The loan may have been entered at the desk, and have come back since.

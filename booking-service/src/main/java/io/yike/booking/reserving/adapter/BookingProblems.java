@@ -56,6 +56,18 @@ final class BookingProblems {
                         "too_early",
                         "It is too early for the hand-out",
                         new FieldProblem("units", "free_from", freeFrom.toString())));
+            case BookingRefusal.ReservedAlready(var bookingId) ->
+                new ProblemException(Problem.conflict(
+                        "reserved_already",
+                        "The borrower has reserved this tool",
+                        new FieldProblem("besidesReservation", "booking_id", bookingId.toString())));
+            case BookingRefusal.BorrowerExists(var residentIds) ->
+                new ProblemException(Problem.conflict(
+                        "borrower_exists",
+                        "The person may have a record already",
+                        residentIds.stream()
+                                .map(id -> new FieldProblem("newBorrower", "resident_id", id.toString()))
+                                .toArray(FieldProblem[]::new)));
             case BookingRefusal.Taken(var next) -> taken(next);
             case BookingRefusal.FairUseViolated(var why) -> refused(why);
             case BookingRefusal.VisitRefused(var why) -> VisitWire.refused(why);
@@ -102,6 +114,7 @@ final class BookingProblems {
     private static ProblemException refused(BookingRefusal.LoanRefusal why) {
         String code = WireValues.wireValue(why);
         return switch (why) {
+            case BORROWER_UNKNOWN -> Refusals.unprocessable(code, "The facility has no such borrower", "residentId");
             case UNIT_OUT_OF_SERVICE -> Refusals.conflict(code, "The unit is damaged or retired", "units");
             case LOAN_DATES_INVALID -> Refusals.unprocessable(code, "The dates of the loan are not possible", "dueOn");
             case NOT_RENEWABLE -> Refusals.conflict(code, "The booking is not a running loan that counts in days");

@@ -20,6 +20,7 @@ import io.yike.booking.reserving.domain.PriceLimit;
 import io.yike.booking.visits.Visits;
 import io.yike.booking.visits.domain.Visit;
 import io.yike.booking.wire.Prices;
+import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.model.BookingCancellationReasonJson;
 import io.yike.contracts.booking.model.BookingJson;
 import io.yike.contracts.booking.model.BookingLineJson;
@@ -103,6 +104,8 @@ class BookingWire {
                 disruptions.movedByKeeper(bookings.stream().map(Booking::id).toList());
         Set<UUID> relocated =
                 disruptions.relocated(bookings.stream().map(Booking::id).toList());
+        Set<UUID> delayed =
+                disruptions.stillDelayed(bookings.stream().map(Booking::id).toList());
         Set<UUID> byDays = loans.byDays(bookings.stream().map(Booking::id).toList());
         Map<UUID, Visit> atHome = visits.of(
                 bookings.stream().filter(Booking::isVisit).map(Booking::id).toList());
@@ -114,6 +117,7 @@ class BookingWire {
                                 refunds)
                         .movedByKeeper(moved.contains(booking.id()) ? true : null)
                         .relocated(relocated.contains(booking.id()) ? true : null)
+                        .delayed(delayed.contains(booking.id()) ? true : null)
                         .byDays(byDays.contains(booking.id()) ? true : null)
                         .visit(
                                 booking.isVisit()
@@ -171,7 +175,11 @@ class BookingWire {
                                 ? null
                                 : new ChargesJson(Prices.of(charges.fee()), Prices.of(charges.deposit())))
                 .canPayAtCounter(
-                        (charges != null && booking.state() instanceof Held && counterPayments.isOffered(booking))
+                        (charges != null
+                                        && booking.state() instanceof Held
+                                        && counterPayments.isOffered(
+                                                booking,
+                                                Refusals.isKeeperOf(currentCaller.get(), booking.facilityId())))
                                 ? true
                                 : null)
                 .dueAtCounter(

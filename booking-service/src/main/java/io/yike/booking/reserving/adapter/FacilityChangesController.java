@@ -26,6 +26,7 @@ class FacilityChangesController implements FacilityChangesApi {
     private final Bookings bookings;
     private final BookingWire wire;
     private final CurrentCaller currentCaller;
+    private final ResourceWire resourceWire;
 
     FacilityChangesController(
             ChangeLog log,
@@ -33,13 +34,15 @@ class FacilityChangesController implements FacilityChangesApi {
             Resources resources,
             Bookings bookings,
             BookingWire wire,
-            CurrentCaller currentCaller) {
+            CurrentCaller currentCaller,
+            ResourceWire resourceWire) {
         this.log = log;
         this.facilities = facilities;
         this.resources = resources;
         this.bookings = bookings;
         this.wire = wire;
         this.currentCaller = currentCaller;
+        this.resourceWire = resourceWire;
     }
 
     /// The rows are read after the revision, so the next response repeats whatever changes meanwhile.
@@ -57,8 +60,6 @@ class FacilityChangesController implements FacilityChangesApi {
                 changes.bookingIds().isEmpty() ? List.of() : wire.wire(bookings.findAll(changes.bookingIds())),
                 changes.resourceIds().isEmpty()
                         ? List.of()
-                        : resources.findAll(changes.resourceIds()).stream()
-                                .map(ResourceWire::resource)
-                                .toList()));
+                        : resourceWire.wire(resources.findAll(changes.resourceIds()))));
     }
 }

@@ -5,6 +5,7 @@ import io.yike.booking.reserving.BookSeries;
 import io.yike.booking.reserving.BookSeries.SeriesDecision;
 import io.yike.booking.reserving.CancelBooking;
 import io.yike.booking.reserving.ConfirmSeries;
+import io.yike.booking.reserving.CounterPayments;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Decision;
@@ -27,6 +28,7 @@ import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ class SeriesController implements SeriesApi {
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final ConfirmSeries confirmSeries;
+    private final CounterPayments counterPayments;
 
     SeriesController(
             BookSeries bookSeries,
@@ -50,13 +53,15 @@ class SeriesController implements SeriesApi {
             BookingAccess access,
             Idempotency idempotency,
             CurrentCaller currentCaller,
-            ConfirmSeries confirmSeries) {
+            ConfirmSeries confirmSeries,
+            CounterPayments counterPayments) {
         this.bookSeries = bookSeries;
         this.cancelBooking = cancelBooking;
         this.access = access;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.confirmSeries = confirmSeries;
+        this.counterPayments = counterPayments;
     }
 
     @Override
@@ -143,7 +148,11 @@ class SeriesController implements SeriesApi {
                 BookingWire.wire(cancelBooking.seriesTerms(series, access.isKeeper(series.getFirst()))));
     }
 
-    private static SeriesJson wire(UUID seriesId, List<Booking> bookings) {
+    private SeriesJson wire(UUID seriesId, List<Booking> bookings) {
+        Set<UUID> unpaid =
+                Refusals.isKeeperOf(currentCaller.get(), bookings.getFirst().facilityId())
+                        ? counterPayments.unpaid(bookings)
+                        : Set.of();
         return new SeriesJson(
                         seriesId,
                         bookings.stream()
@@ -155,7 +164,8 @@ class SeriesController implements SeriesApi {
                                                 booking.state().wireValue())))
                                 .toList())
                 .due(bookings.stream()
-                        .filter(booking -> booking.state() instanceof BookingState.Held)
+                        .filter(booking ->
+                                booking.state() instanceof BookingState.Held || unpaid.contains(booking.id()))
                         .flatMap(booking -> Stream.ofNullable(booking.charges()))
                         .map(charges -> charges.fee().plus(charges.deposit()))
                         .reduce(Money::plus)

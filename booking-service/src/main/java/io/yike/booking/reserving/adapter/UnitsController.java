@@ -5,10 +5,10 @@ import io.yike.booking.facilities.domain.Condition;
 import io.yike.booking.facilities.domain.Kind;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Unit;
+import io.yike.booking.facilities.wire.ResourceWire;
 import io.yike.booking.reserving.desk.ManageUnits;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.UnitsApi;
-import io.yike.contracts.booking.model.ConditionJson;
 import io.yike.contracts.booking.model.NewUnitJson;
 import io.yike.contracts.booking.model.UnitEditJson;
 import io.yike.contracts.booking.model.UnitJson;
@@ -32,13 +32,19 @@ class UnitsController implements UnitsApi {
     private final ManageUnits manageUnits;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
+    private final ResourceWire resourceWire;
 
     UnitsController(
-            Resources resources, ManageUnits manageUnits, Idempotency idempotency, CurrentCaller currentCaller) {
+            Resources resources,
+            ManageUnits manageUnits,
+            Idempotency idempotency,
+            CurrentCaller currentCaller,
+            ResourceWire resourceWire) {
         this.resources = resources;
         this.manageUnits = manageUnits;
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
+        this.resourceWire = resourceWire;
     }
 
     @Override
@@ -84,12 +90,10 @@ class UnitsController implements UnitsApi {
         return ResponseEntity.ok(wire(manageUnits.find(unitId).orElseThrow(Refusals::notFound)));
     }
 
-    private static UnitJson wire(Unit unit) {
-        return new UnitJson(
-                unit.id(),
-                unit.resourceId(),
-                unit.code(),
-                ConditionJson.fromValue(WireValues.wireValue(unit.condition())),
-                unit.retired());
+    private UnitJson wire(Unit unit) {
+        return resourceWire.wire(resources.find(unit.resourceId()).orElseThrow()).getUnits().stream()
+                .filter(each -> each.getUnitId().equals(unit.id()))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -80,9 +80,12 @@ class WaitingController implements WaitingApi {
                     facilities.find(resource.facilityId()).orElseThrow(),
                     resource,
                     resident,
-                    span,
-                    Objects.requireNonNullElse(request.getQuantity(), 1),
-                    request.getSign())) {
+                    new ManageWaitingList.Wish(
+                            span,
+                            Objects.requireNonNullElse(request.getQuantity(), 1),
+                            Objects.requireNonNullElse(request.getPeople(), 1),
+                            request.getResidentName(),
+                            request.getSign()))) {
                 case JoinResult.Joined(var waiting) ->
                     ResponseEntity.created(URI.create("/v1/waiting-list/" + waiting.id()))
                             .body(wire(waiting, lists.positions(List.of(waiting))));

@@ -109,7 +109,7 @@ public class CorrectBooking {
         }
         Unit first = manageUnits.find(unitId).orElseThrow();
         if (isDamaged) {
-            claims.active(Set.of(first.resourceId()), clock.instant(), Instant.EPOCH).stream()
+            claims.stored(Set.of(first.resourceId()), clock.instant()).stream()
                     .map(Claim::bookingId)
                     .distinct()
                     .sorted()
@@ -266,8 +266,7 @@ public class CorrectBooking {
                                                 .bufferAfter())))
                         .handedOut())
                 .toList();
-        Optional<List<Claim>> changed =
-                ClaimUnits.reallocate(units, claims.active(resourceIds, now, Instant.EPOCH), out);
+        Optional<List<Claim>> changed = ClaimUnits.reallocate(units, claims.stored(resourceIds, now), out);
         if (changed.isEmpty()) {
             return Optional.of(UnitRefusal.UNIT_NEEDED);
         }

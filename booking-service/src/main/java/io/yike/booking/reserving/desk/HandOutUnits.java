@@ -40,8 +40,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.IntToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -256,10 +256,9 @@ public class HandOutUnits {
                 .map(Claim::handedOut)
                 .toList();
         Set<UUID> droppedIds = choice.dropped().stream().map(Claim::id).collect(Collectors.toSet());
-        Function<Instant, List<Claim>> others = backAt -> claims.active(units.keySet(), now, backAt).stream()
-                .filter(claim -> !droppedIds.contains(claim.id()))
-                .toList();
-        List<Claim> active = others.apply(now.plus(settings.overdueFor()));
+        UnaryOperator<List<Claim>> others = all ->
+                all.stream().filter(claim -> !droppedIds.contains(claim.id())).toList();
+        List<Claim> active = others.apply(claims.expected(units.keySet(), now));
         if (timing == Timing.REPORTED_LATE) {
             if (!undoNoShow.claimAgain(units, active, out)) {
                 return Optional.of(UnitRefusal.UNIT_NEEDED);
@@ -271,7 +270,7 @@ public class HandOutUnits {
         // served.
         Optional<List<Claim>> changed = ClaimUnits.reallocate(units, active, out)
                 .or(() -> timing == Timing.ON_TIME
-                        ? ClaimUnits.reallocate(units, others.apply(Instant.EPOCH), out)
+                        ? ClaimUnits.reallocate(units, others.apply(claims.stored(units.keySet(), now)), out)
                         : Optional.empty());
         if (changed.isEmpty()) {
             return Optional.of(UnitRefusal.UNIT_NEEDED);
@@ -342,7 +341,7 @@ public class HandOutUnits {
     private BookingRefusal tooEarly(Booking booking, Set<UUID> resourceIds) {
         Instant now = clock.instant();
         Instant start = booking.span().start();
-        return new BookingRefusal.TooEarly(claims.active(resourceIds, now, now.plus(settings.overdueFor())).stream()
+        return new BookingRefusal.TooEarly(claims.expected(resourceIds, now).stream()
                 .map(claim -> claim.blocked().end())
                 .filter(end -> end.isAfter(now) && !end.isAfter(start))
                 .max(Comparator.naturalOrder())

@@ -91,7 +91,7 @@ public class ManageUnits {
                     .flatMap(id -> bookings.find(id).stream())
                     .forEach(bookings::markDelayed);
         }
-        resources.saveUnit(edited);
+        resources.saveUnit(edited, isLost);
         if (isUsable) {
             freedTimes.offer(unit.facilityId(), unit.resourceId());
             endDelays.afterUnitIsBack(unit.resourceId());

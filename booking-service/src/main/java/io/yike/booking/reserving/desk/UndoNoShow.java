@@ -36,7 +36,7 @@ class UndoNoShow {
     /// Locks the bookings that may become delayed, because the lock order is bookings before units.
     void lockOthers(Collection<UUID> resourceIds, Booking booking) {
         Instant now = clock.instant();
-        claims.active(resourceIds, now, now).stream()
+        claims.stored(resourceIds, now).stream()
                 .filter(claim -> !claim.out() && claim.blocked().overlaps(booking.span()))
                 .map(Claim::bookingId)
                 .distinct()

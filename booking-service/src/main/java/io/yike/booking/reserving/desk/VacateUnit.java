@@ -1,6 +1,5 @@
 package io.yike.booking.reserving.desk;
 
-import io.yike.booking.BookingSettings;
 import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.booking.reserving.domain.UnitAllocation;
@@ -23,12 +22,10 @@ import org.springframework.stereotype.Component;
 class VacateUnit {
 
     private final Claims claims;
-    private final BookingSettings settings;
     private final Clock clock;
 
-    VacateUnit(Claims claims, BookingSettings settings, Clock clock) {
+    VacateUnit(Claims claims, Clock clock) {
         this.claims = claims;
-        this.settings = settings;
         this.clock = clock;
     }
 
@@ -37,7 +34,7 @@ class VacateUnit {
     /// @return false if that is impossible; nothing changes then
     boolean moveAllBookings(UUID resourceId, UUID unitId) {
         Instant now = clock.instant();
-        List<Claim> activeClaims = claims.active(Set.of(resourceId), now, now.plus(settings.overdueFor()));
+        List<Claim> activeClaims = claims.expected(Set.of(resourceId), now);
         if (activeClaims.stream().noneMatch(claim -> claim.unitId().equals(unitId))) {
             return true;
         }
@@ -56,7 +53,7 @@ class VacateUnit {
     /// Returns the bookings that claim the unit and have not received it yet.
     Set<UUID> upcomingBookings(UUID resourceId, UUID unitId) {
         Instant now = clock.instant();
-        return claims.active(Set.of(resourceId), now, now).stream()
+        return claims.stored(Set.of(resourceId), now).stream()
                 .filter(claim -> claim.unitId().equals(unitId) && !claim.out())
                 .map(Claim::bookingId)
                 .collect(Collectors.toSet());
@@ -77,7 +74,7 @@ class VacateUnit {
         Map<UUID, Claim> previousClaimsById = new HashMap<>();
         List<Claim> unmovedClaims = new ArrayList<>();
         List<Claim> toMove = new ArrayList<>();
-        for (Claim claim : claims.active(Set.of(resourceId), now, now.plus(settings.overdueFor()))) {
+        for (Claim claim : claims.expected(Set.of(resourceId), now)) {
             previousClaimsById.put(claim.id(), claim);
             if (claim.unitId().equals(unitId) && !claim.out()) {
                 toMove.add(claim);

@@ -6,6 +6,7 @@ import io.yike.kit.time.Span;
 import io.yike.payments.Money;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
 /// The reason why a booking cannot be created or changed.
 public sealed interface BookingRefusal {
@@ -79,7 +80,14 @@ public sealed interface BookingRefusal {
         UNIT_NEEDED
     }
 
+    /// The borrower has reserved the tool, so that booking is to be handed out.
+    record ReservedAlready(UUID bookingId) implements BookingRefusal {}
+
+    /// These records may be those of the new borrower.
+    record BorrowerExists(List<UUID> residentIds) implements BookingRefusal {}
+
     enum LoanRefusal implements BookingRefusal {
+        BORROWER_UNKNOWN,
         UNIT_OUT_OF_SERVICE,
         LOAN_DATES_INVALID,
         /// The booking is not a running loan of tools with `loanDays`.

@@ -6,5 +6,10 @@ public enum CancellationReason {
     NOT_USABLE,
     NEEDED_OTHERWISE,
     NO_STAFF,
-    OTHER
+    OTHER;
+
+    /// Whether no other resident can have the booking's rooms at that time either.
+    public boolean blocksRooms() {
+        return this == NOT_USABLE || this == NEEDED_OTHERWISE || this == NO_STAFF;
+    }
 }

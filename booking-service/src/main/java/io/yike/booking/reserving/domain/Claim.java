@@ -1,6 +1,7 @@
 package io.yike.booking.reserving.domain;
 
 import io.yike.kit.time.Span;
+import java.time.Instant;
 import java.util.UUID;
 
 /// Assigns one unit to a line of a booking for a time span.
@@ -21,6 +22,11 @@ public record Claim(UUID id, UUID bookingId, int line, UUID resourceId, UUID uni
 
     public Claim withSpan(Span other) {
         return new Claim(id, bookingId, line, resourceId, unitId, other, out);
+    }
+
+    /// Returns the claim with this end, unless it ends later already.
+    public Claim lastingUntil(Instant end) {
+        return end.isAfter(blocked.end()) ? withSpan(new Span(blocked.start(), end)) : this;
     }
 
     public Claim handedOut() {

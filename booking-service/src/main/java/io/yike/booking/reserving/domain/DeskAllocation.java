@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -103,21 +102,13 @@ public record DeskAllocation(List<UUID> units, List<Claim> expected, List<Claim>
         return delayed;
     }
 
-    /// Returns the bookings that get no unit if these claims are added. Earlier ones are served first.
+    /// Returns the bookings that get no unit if these claims are added.
     private Set<UUID> unserved(List<Claim> added) {
-        List<Claim> served = new ArrayList<>(added);
-        expected.stream().filter(Claim::out).forEach(served::add);
-        Set<UUID> unserved = new TreeSet<>();
-        for (Claim claim : movable(expected)
-                .sorted(Comparator.comparing((Claim it) -> it.blocked().start()).thenComparing(Claim::id))
-                .toList()) {
-            served.add(claim);
-            if (UnitAllocation.of(units, served).isEmpty()) {
-                served.removeLast();
-                unserved.add(claim.bookingId());
-            }
-        }
-        return unserved;
+        return UnitAllocation.unserved(
+                units,
+                Stream.of(added.stream(), expected.stream().filter(Claim::out), movable(expected))
+                        .flatMap(claims -> claims)
+                        .toList());
     }
 
     /// Omits the claims that wait on a damaged unit, because they must not block those that have a unit.

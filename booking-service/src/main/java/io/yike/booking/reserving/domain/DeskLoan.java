@@ -9,30 +9,53 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One unit that a keeper lends, or records as lent.
-///
-/// @param startedAt when an earlier loan began; null for a loan that begins now
-/// @param end null for the tool's usual length
-/// @param isFree whether the keeper waives the fee and the deposit
-public record DeskLoan(
-        UUID unitId, @Nullable Instant startedAt, @Nullable Instant end, boolean isFree) {
+public sealed interface DeskLoan {
 
-    private static final Duration LONGEST_PAST = Duration.ofDays(3653);
+    UUID unitId();
 
-    /// Returns the loan's time, or empty if its dates are not possible. Only an earlier loan may be due in the past.
-    public Optional<Span> time(Rules rules, LoanCalendar calendar, Instant now) {
-        Instant start = Objects.requireNonNullElse(startedAt, now).truncatedTo(ChronoUnit.MINUTES);
-        if (start.isAfter(now) || start.isBefore(now.minus(LONGEST_PAST))) {
-            return Optional.empty();
+    /// Returns the loan's time, or empty if its dates are not possible.
+    Optional<Span> time(Rules rules, LoanCalendar calendar, Instant now);
+
+    /// A loan that begins now.
+    ///
+    /// @param end null for the tool's usual length
+    /// @param isFree whether the keeper waives the fee and the deposit
+    /// @param isBesidesReservation whether the borrower takes the unit in addition to those that they have reserved
+    record WalkIn(UUID unitId, @Nullable Instant end, boolean isFree, boolean isBesidesReservation)
+            implements DeskLoan {
+
+        @Override
+        public Optional<Span> time(Rules rules, LoanCalendar calendar, Instant now) {
+            return span(now, end, rules, calendar, now)
+                    .filter(span -> span.end().isAfter(now));
         }
+    }
+
+    /// A loan that began before it was recorded. It has no price, and may be overdue.
+    ///
+    /// @param end null for the tool's usual length
+    record Earlier(UUID unitId, Instant startedAt, @Nullable Instant end) implements DeskLoan {
+
+        private static final Duration LONGEST_PAST = Duration.ofDays(3653);
+
+        @Override
+        public Optional<Span> time(Rules rules, LoanCalendar calendar, Instant now) {
+            return startedAt.isAfter(now) || startedAt.isBefore(now.minus(LONGEST_PAST))
+                    ? Optional.empty()
+                    : span(startedAt, end, rules, calendar, now);
+        }
+    }
+
+    private static Optional<Span> span(
+            Instant from, @Nullable Instant end, Rules rules, LoanCalendar calendar, Instant now) {
+        Instant start = from.truncatedTo(ChronoUnit.MINUTES);
         return Span.find(start, end == null ? usualEnd(rules, calendar, start) : end)
-                .filter(span -> startedAt != null || span.end().isAfter(now))
                 .filter(span -> !span.end().isAfter(now.plus(TimeRules.LONGEST_BOOKING)));
     }
 
@@ -51,7 +74,7 @@ public record DeskLoan(
     }
 
     /// Whether the time is longer than a resident could book.
-    public static boolean isTooLong(Span span, Rules rules, LoanCalendar calendar) {
+    static boolean isTooLong(Span span, Rules rules, LoanCalendar calendar) {
         return span.length().compareTo(rules.max()) > 0 && span.end().isAfter(usualEnd(rules, calendar, span.start()));
     }
 }

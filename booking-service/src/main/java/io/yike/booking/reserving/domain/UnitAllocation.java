@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /// Assigns a unit to each claim, so that no two claims of one unit overlap.
@@ -57,6 +58,23 @@ public final class UnitAllocation {
             allocated.add(claim.withUnit(unit.get()));
         }
         return Optional.of(allocated);
+    }
+
+    /// Returns the bookings that get no unit. Those that start earlier are served first.
+    public static Set<UUID> unserved(Collection<UUID> units, Collection<Claim> claims) {
+        List<Claim> served = new ArrayList<>(claims.stream().filter(Claim::out).toList());
+        Set<UUID> unserved = new TreeSet<>();
+        for (Claim claim : claims.stream()
+                .filter(it -> !it.out())
+                .sorted(Comparator.comparing((Claim it) -> it.blocked().start()).thenComparing(Claim::id))
+                .toList()) {
+            served.add(claim);
+            if (of(units, served).isEmpty()) {
+                served.removeLast();
+                unserved.add(claim.bookingId());
+            }
+        }
+        return unserved;
     }
 
     private static boolean isFree(Map<UUID, Instant> freeFrom, UUID unit, Set<UUID> units, Instant at) {

@@ -7,14 +7,17 @@ import org.jspecify.annotations.Nullable;
 
 /// A resident's entry on the waiting list for a resource and a time. The oldest entry gets the first offer.
 ///
+/// @param residentName the name that the keeper sees on the offered booking; null if none was given
 /// @param sign the stall's sign for the offered booking; null for none
 public record WaitingListEntry(
         UUID id,
         UUID facilityId,
         UUID resourceId,
         UUID residentId,
+        @Nullable String residentName,
         Span span,
         int quantity,
+        int people,
         @Nullable String sign,
         WaitingState state,
         Instant createdAt) {
@@ -49,6 +52,7 @@ public record WaitingListEntry(
     }
 
     private WaitingListEntry with(WaitingState next) {
-        return new WaitingListEntry(id, facilityId, resourceId, residentId, span, quantity, sign, next, createdAt);
+        return new WaitingListEntry(
+                id, facilityId, resourceId, residentId, residentName, span, quantity, people, sign, next, createdAt);
     }
 }

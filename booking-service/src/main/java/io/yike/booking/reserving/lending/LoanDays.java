@@ -1,6 +1,5 @@
 package io.yike.booking.reserving.lending;
 
-import io.yike.booking.BookingSettings;
 import io.yike.booking.availability.FindFreeTimes;
 import io.yike.booking.availability.FindFreeTimes.RequestedResource;
 import io.yike.booking.availability.Occupancy;
@@ -36,14 +35,12 @@ public class LoanDays {
 
     private final FindFreeTimes findFreeTimes;
     private final Occupancy occupancy;
-    private final BookingSettings settings;
     private final Clock clock;
     private final Book book;
 
-    LoanDays(FindFreeTimes findFreeTimes, Occupancy occupancy, BookingSettings settings, Clock clock, Book book) {
+    LoanDays(FindFreeTimes findFreeTimes, Occupancy occupancy, Clock clock, Book book) {
         this.findFreeTimes = findFreeTimes;
         this.occupancy = occupancy;
-        this.settings = settings;
         this.clock = clock;
         this.book = book;
     }
@@ -105,9 +102,7 @@ public class LoanDays {
                 tool.id(),
                 occupancy.units(ids).getOrDefault(tool.id(), 0),
                 wanted.quantity(),
-                occupancy
-                        .claimedSpans(ids, all, now.plus(settings.overdueFor()), ignoredBookingId)
-                        .getOrDefault(tool.id(), List.of()));
+                occupancy.claimedSpans(ids, all, now, ignoredBookingId).getOrDefault(tool.id(), List.of()));
         Function<Span, @Nullable Charges> tariff = book.tariff(List.of(wanted), facility.zone(), residentId);
         return spans.stream()
                 .map(span -> new LoanDay(

@@ -110,7 +110,8 @@ public class RenewLoan {
         }
         Instant end = changeEnd.renewedEnd(booking, lines).orElseThrow();
         int left = Math.max(0, loan.get().renewals() - loans.renewals(booking.id()));
-        Optional<BookingRefusal> refusal = byStaff ? Optional.empty() : findLimit(booking, lines, end, left);
+        Optional<BookingRefusal> refusal =
+                byStaff ? Optional.empty() : findLimit(booking, changeEnd.linesInUse(booking, lines), end, left);
         if (refusal.isEmpty() && !changeEnd.hasUnitsUntil(booking, lines, end)) {
             refusal = Optional.of(BookingRefusal.UnitRefusal.UNIT_NEEDED);
         }
