@@ -3,7 +3,7 @@ import { ApiError, requestJson, requestWithRetry, now } from '../shared/api.js';
 import { redraw, showToast } from '../shared/render.js';
 import { connection } from '../shared/connection.js';
 import { errorMessage } from '../shared/i18n.js';
-import { refresh, replaceBooking } from './facility.js';
+import { refresh, refreshUnits, replaceBooking } from './facility.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
 
@@ -40,10 +40,12 @@ const offlineTime = () => (connection.isUp ? {} : { happenedAt: new Date(now()).
  * @param {string[]} units the IDs of the units that are handed out
  * @param {{onlyNamed?: true, cashReceived?: true, code?: string}} [more]
  */
-export const handOut = async (booking, units, more) =>
+export async function handOut(booking, units, more) {
   replaceBooking(
     await requestWithRetry('POST', `/v1/bookings/${booking.bookingId}/hand-out`, { units, ...more, ...offlineTime() }),
   );
+  await refreshUnits();
+}
 
 /**
  * @param {Booking} booking
@@ -64,6 +66,7 @@ export async function takeBack(booking, units) {
     if (!(failure instanceof ApiError) || !isBack || after.state === booking.state) throw failure;
     replaceBooking(after);
   }
+  await refreshUnits();
 }
 
 /**

@@ -43,15 +43,14 @@ const iso = (/** @type {number} */ at) => new Date(at).toISOString();
 /**
  * @param {object} booking the first date
  * @param {number} dates
- * @param {boolean} isVisit a visit is confirmed at once, and paid to the worker
  */
-async function bookSeries(booking, dates, isVisit) {
+async function bookSeries(booking, dates) {
   /** @type {import('../types.js').BookingSeries} */
   const { seriesId, occurrences } = await requestWithRetry('POST', '/v1/booking-series', {
     booking,
     recurrence: weeklyRule(dates),
   });
-  if (isVisit) await requestWithRetry('POST', `/v1/booking-series/${seriesId}/confirm`, { payAtCounter: true });
+  await requestWithRetry('POST', `/v1/booking-series/${seriesId}/confirm`, { payAtCounter: true });
   const skipped = occurrences.filter(each => each.refused).length;
   if (skipped) showToast(seriesTexts.skipped(skipped));
   refresh().catch(() => {});
@@ -112,18 +111,18 @@ const book = (current, slot, answers, freeTimes) =>
         visit: isVisit ? await current.visit?.read(answers) : undefined,
       };
       const dates = weeklyCount(current.day, until);
-      if (dates > 1) return bookSeries(request, dates, isVisit);
+      if (dates > 1) return bookSeries(request, dates);
       const { bookingId, charges } = await requestWithRetry('POST', '/v1/bookings', request);
       read(freeTimes).reload();
-      // A free booking is confirmed at once, and so is a visit, which is paid to the worker. For any other, its details
-      // open so that the keeper can take the cash.
-      const booking =
-        charges && !isVisit
-          ? null
-          : await requestWithRetry('POST', `/v1/bookings/${bookingId}/confirm`, charges ? { payAtCounter: true } : {});
+      const booking = await requestWithRetry(
+        'POST',
+        `/v1/bookings/${bookingId}/confirm`,
+        charges ? { payAtCounter: true } : {},
+      );
       refresh().catch(() => {});
       draft = null;
-      if (!booking) location.hash = `#/booking/${bookingId}`;
+      // A resident who stands at the desk can pay at once.
+      if (charges && !isVisit && by === 'in_person') location.hash = `#/booking/${bookingId}`;
       else if (booking.state === 'requested') location.hash = `#/ask/${bookingId}`;
       else {
         showToast(texts.booked(booking.deskCode));

@@ -5,7 +5,8 @@ import { redraw, html, icon, nothing, modal, showToast } from '../shared/render.
 import { queueImport } from '../shared/lazy.js';
 import { photosOf } from '../shared/photo.js';
 import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
-import { nextActionOf, residentLabel } from './day.js';
+import { nextActionOf } from './day.js';
+import { residentLabel } from './holder.js';
 import {
   approve,
   confirmForCash,

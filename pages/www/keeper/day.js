@@ -3,13 +3,15 @@ import { now } from '../shared/api.js';
 import { redraw, html, icon, live, loading, nothing, repeat } from '../shared/render.js';
 import { linePlaceholder, lazyView } from '../shared/lazy.js';
 import { scanButton } from '../shared/camera-scan.js';
+import { isHomeService } from '../shared/features.js';
 import { formatTime, localDate, formatDay, addDays, startOfDay, formatMoney, commonTexts } from '../shared/i18n.js';
 import { resourceIllustration } from '../shared/resource-picture.js';
 import { topDown } from '../shared/top-down.js';
 import { heldDepositOf, isCashDeposit, isRunning } from './actions.js';
 import { addToLoan, draft } from './desk/draft.js';
-import { isLendable, isRenewable, normalizeText, unitWithLabel } from './desk/shelf.js';
-import { bookingsByUnit, facilityState, isToolBooking, today, selectDay, bookingLabel } from './facility.js';
+import { isLendable, isRenewable, normalizeText, unitsMatching, unitWithLabel } from './desk/shelf.js';
+import { facilityState, isToolBooking, today, selectDay, bookingLabel } from './facility.js';
+import { residentLabel } from './holder.js';
 import { hasDamagedUnit, isReturnPending, toggleReturn } from './quick-return.js';
 import { shortDay, relativeEnd, relativeTime } from './times.js';
 import { texts } from './texts.js';
@@ -28,13 +30,6 @@ const sections = topDown();
 let search = '';
 let isAllShown = false;
 let areEndedShown = false;
-
-/**
- * The resident's name and booking code.
- * @param {Booking} booking
- */
-export const residentLabel = booking =>
-  [booking.residentName ?? texts.resident, booking.deskCode].filter(Boolean).join(' · ');
 
 /**
  * The time of a booking's next event: its start, or its end once it has begun.
@@ -137,7 +132,7 @@ function row(booking) {
       class="grow"
       ><b>${bookingLabel(booking)}</b>${detail}${
         booking.sign ? html`<small class="sign">${booking.sign}</small>` : nothing
-      }${
+      }${booking.delayed && !booking.visit ? html`<small class="hot">${texts.noUnitYet}</small>` : nothing}${
         booking.dueAtCounter
           ? html`<small class="hot">${texts.toPay(formatMoney(booking.dueAtCounter))}</small>`
           : nothing
@@ -195,9 +190,14 @@ function openSearchResult() {
     each => each.state === 'held' || nextActionOf(each),
   );
   const unit = unitWithLabel(search);
+  if (unit?.holder) {
+    search = '';
+    const isWorker = isHomeService(facilityState.resources.get(unit.resourceId));
+    location.hash = `#/${isWorker ? 'visit' : 'back'}/${unit.holder.bookingId}`;
+    return;
+  }
   const hits = active.filter(each => matchesSearch(each, query));
   const booking =
-    (unit && bookingsByUnit().get(unit.unitId)) ??
     active.find(each => normalizeText(each.deskCode ?? '') === query) ??
     (unit && isLendable(unit)
       ? active.find(each => !draft.units.length && isAboutToGet(each, unit.unitId))
@@ -367,7 +367,7 @@ export function dayPage(day = today(), links = nothing) {
             <p class="ghost"></p>
             <p class="ghost"></p>
           </div>`
-        : open.length || waiting.length || visits.length
+        : open.length || waiting.length || visits.length || (query && (bookings.length || unitsMatching(query).length))
           ? nothing
           : html`<div class="card empty">
               ${icon(query ? 'search' : 'check')}
@@ -399,7 +399,7 @@ export function dayPage(day = today(), links = nothing) {
     ${links}${dayNavigation()}`;
   return html`<main class=${draft.units.length ? 'desk' : 'narrow'}>
     <div class="desk-column">
-      ${searchForm()}${query && facilityState.units.size ? desk(({ shelfPart }) => shelfPart(query, clearSearch)) : nothing}${draft.units.length ? desk(({ loanCard }) => loanCard()) : nothing}
+      ${searchForm()}${query && facilityState.units.size ? desk(({ shelfPart }) => shelfPart(query, clearSearch, [...needingAttention, ...ofDay])) : nothing}${draft.units.length ? desk(({ loanCard }) => loanCard()) : nothing}
     </div>
     <div class="desk-column">${sections(urgentLists, otherLists)}</div>
   </main>`;

@@ -1,5 +1,5 @@
 /// The keeper app's state, and the requests that load and change it.
-import { UnavailableError, ApiError, requestJson, requestWithRetry, now, sendRequest, sleep } from '../shared/api.js';
+import { UnavailableError, requestJson, now, sleep } from '../shared/api.js';
 import { redraw } from '../shared/render.js';
 import { isCareSlot, isStall } from '../shared/features.js';
 import { nameOf } from '../shared/names.js';
@@ -24,8 +24,7 @@ export const facilityState = {
   keeperName: '',
   /** @type {Facility | null} */
   profile: null,
-  /** The profile's ETag, for edits. */
-  etag: '',
+
   /** @type {Map<string, Resource>} rooms and tools, by id */
   resources: new Map(),
   /** @type {Map<string, Unit>} the single pieces of all tools, by id */
@@ -90,38 +89,12 @@ export function emptyParts() {
   };
 }
 
-async function readProfile() {
-  const response = await sendRequest('GET', `/v1/facilities/${facilityState.id}`);
-  facilityState.etag = response.headers.get('ETag') ?? '';
-  const profile = /** @type {Facility} */ (await response.json());
+export async function readProfile() {
+  /** @type {Facility} */
+  const profile = await requestJson('GET', `/v1/facilities/${facilityState.id}`);
   facilityState.profile = profile;
   setTimeZone(profile.zone);
   redraw();
-}
-
-/**
- * @param {Facility['hours']} hours
- * @param {number} [cancelsAtMost] the number of bookings and waiting list entries that the new hours may end
- */
-export const saveHours = (hours, cancelsAtMost = 0) => saveProfile({ hours, cancelsAtMost });
-
-/** @param {Partial<Facility> & {cancelsAtMost?: number}} change other fields keep their values */
-export async function saveProfile(change) {
-  if (!facilityState.profile) return;
-  const { name, location: at, zone, hours } = facilityState.profile;
-  try {
-    await requestWithRetry(
-      'PUT',
-      `/v1/facilities/${facilityState.id}`,
-      { name, location: at, zone, hours, ...change },
-      { match: facilityState.etag },
-    );
-  } catch (failure) {
-    // Reloads the profile, so that the next attempt starts from the current version.
-    if (failure instanceof ApiError && failure.status === 412) await readProfile();
-    throw failure;
-  }
-  await readProfile();
 }
 
 /** The server's revision up to which the page has all changes. */
@@ -143,6 +116,9 @@ async function pollBookings() {
 
 /** Brings the resources and bookings up to date. */
 export const refresh = () => inTurn(() => readChanges().then(readMissingLists));
+
+/** Shows at once where the keeper's own action has left the units. If that fails, the next poll does. */
+export const refreshUnits = () => inTurn(readChanges).catch(() => {});
 
 /**
  * Updates take turns, or a list that loads could miss a change.
@@ -331,19 +307,6 @@ export function linkBooking(booking) {
 
 /** @type {Set<string>} */
 const requestedIds = new Set();
-
-/**
- * Returns the booking that currently has each unit.
- * @returns {Map<string, Booking>} the bookings by unit ID
- */
-export const bookingsByUnit = () =>
-  new Map(
-    loadedBookings().flatMap(booking =>
-      booking.lines.flatMap(line =>
-        line.units.filter(unit => unit.out).map(unit => /** @type {[string, Booking]} */ ([unit.unitId, booking])),
-      ),
-    ),
-  );
 
 /** @param {Booking} booking */
 export const isToolBooking = booking =>

@@ -3,16 +3,16 @@ import { ApiError, UnavailableError, requestJson } from '../shared/api.js';
 import { redraw, html, icon, nothing, modal, showToast } from '../shared/render.js';
 import { isStall } from '../shared/features.js';
 import { formatCode, formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
-import { residentLabel } from './day.js';
+import { residentLabel } from './holder.js';
 import { confirmForCash, heldDepositOf, handOut, isRunning, runAction, openDoor } from './actions.js';
 import {
   bookingOf,
   unitLabel,
-  bookingsByUnit,
   facilityState,
   isToolBooking,
   goToDayList,
   bookingLabel,
+  linkBooking,
   resourceName,
 } from './facility.js';
 import { relativeTime, spanText } from './times.js';
@@ -57,12 +57,30 @@ function unitsOf(booking, line) {
   if (selected) return selected;
   const planned = line.units.map(unit => unit.unitId);
   const availableIds = lendableUnits(line)
-    .map(unit => unit.unitId)
-    .filter(id => !bookingsByUnit().has(id));
+    .filter(unit => unit.status === 'on_shelf')
+    .map(unit => unit.unitId);
   return [
     ...availableIds.filter(id => planned.includes(id)),
     ...availableIds.filter(id => !planned.includes(id)),
   ].slice(0, line.quantity);
+}
+
+/**
+ * Opens the dialog with those of the scanned units that the booking is for, and returns them.
+ * @param {Booking} booking
+ * @param {string[]} unitIds
+ */
+export function beginHandOut(booking, unitIds) {
+  linkBooking(booking);
+  location.hash = `#/${booking.state === 'requested' ? 'ask' : 'out'}/${booking.bookingId}`;
+  return booking.lines.flatMap(line => {
+    const scanned = unitIds
+      .filter(id => facilityState.units.get(id)?.resourceId === line.resourceId)
+      .slice(0, line.quantity);
+    if (scanned.length)
+      chosen.set(keyOf(booking, line), [...new Set([...scanned, ...unitsOf(booking, line)])].slice(0, line.quantity));
+    return scanned;
+  });
 }
 
 export function close() {
@@ -96,7 +114,7 @@ function toggleUnit(booking, line, id) {
 function unitPicker(booking, line) {
   const resource = facilityState.resources.get(line.resourceId);
   if (resource?.kind !== 'items') return nothing;
-  const out = bookingsByUnit();
+
   const selected = unitsOf(booking, line);
   return html`<fieldset class="row wrap">
     <legend>
@@ -116,11 +134,11 @@ function unitPicker(booking, line) {
             name=${line.resourceId}
             ?autofocus=${selected.includes(unit.unitId) && globalThis.parent === globalThis.self}
             .checked=${selected.includes(unit.unitId)}
-            ?disabled=${out.has(unit.unitId)}
+            ?disabled=${unit.status !== 'on_shelf'}
             @change=${() => toggleUnit(booking, line, unit.unitId)}
           /><span
             >${unit.code}${
-              out.has(unit.unitId)
+              unit.status !== 'on_shelf'
                 ? html`<small>${isStall(resource) ? texts.states.in_use : texts.isOut}</small>`
                 : nothing
             }</span

@@ -9,7 +9,8 @@ import { errorMessage, commonTexts } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
 import { saveOrAsk } from './closure.js';
 import { facilityRulesCard } from './rules/facility.js';
-import { facilityState, saveHours } from './facility.js';
+import { facilityState } from './facility.js';
+import { saveProfile } from './facility-edit.js';
 
 const deviceSections = topDown();
 
@@ -21,6 +22,8 @@ const deviceSections = topDown();
  * @type {Hours | null}
  */
 let draft = null;
+/** The profile from which the draft began. */
+let seen = facilityState.profile;
 let error = '';
 
 /**
@@ -44,20 +47,19 @@ const toEditorHours = hours => ({
 /** @param {number} cancelsAtMost */
 async function save(cancelsAtMost) {
   if (!draft) return;
-  await saveHours(
-    {
-      followsHolidays: draft.followsHolidays,
-      weekly: draft.weekly.map(each => ({ day: each.day, ...toApiOpening(each) })),
-      exceptions: (draft.exceptions ?? []).map(each => ({ ...each, openings: each.openings.map(toApiOpening) })),
-    },
-    cancelsAtMost,
-  );
+  const hours = {
+    followsHolidays: draft.followsHolidays,
+    weekly: draft.weekly.map(each => ({ day: each.day, ...toApiOpening(each) })),
+    exceptions: (draft.exceptions ?? []).map(each => ({ ...each, openings: each.openings.map(toApiOpening) })),
+  };
+  await saveProfile(seen, { hours }, cancelsAtMost);
   draft = null;
   showToast(commonTexts.saved);
 }
 
 export function hoursPage() {
   const { week, today, special } = hoursCards(draft ?? toEditorHours(facilityState.profile?.hours), next => {
+    if (!draft) seen = facilityState.profile;
     draft = next;
     error = '';
     redraw();

@@ -6,15 +6,7 @@ import { isHomeService, isStall } from '../shared/features.js';
 import { formatEnd, lastDay } from '../shared/end-time.js';
 import { formatTime, localDate, formatDay, errorMessage, commonTexts } from '../shared/i18n.js';
 import { contentOf, locker, readCells } from './cells.js';
-import {
-  bookingsOfDay,
-  bookingsByUnit,
-  facilityState,
-  isAttended,
-  isToolBooking,
-  today,
-  bookingLabel,
-} from './facility.js';
+import { bookingsOfDay, facilityState, isAttended, isToolBooking, today, bookingLabel } from './facility.js';
 import { medicineBox, readLots, readMedicines } from './medicine.js';
 import { relativeTime } from './times.js';
 import { texts } from './texts.js';
@@ -125,7 +117,7 @@ function printout(day) {
     .map(resource => ({
       thing: resource,
       codes: resource.units
-        .filter(unit => !unit.retired && unit.condition !== 'damaged' && !bookingsByUnit().has(unit.unitId))
+        .filter(unit => unit.status === 'on_shelf')
         .map(
           unit => (unit.code.startsWith(resource.name) && unit.code.slice(resource.name.length).trim()) || unit.code,
         ),

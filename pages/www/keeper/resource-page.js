@@ -9,10 +9,11 @@ import { cameraButton, uploadPhoto, photosOf } from '../shared/photo.js';
 import { addDays, startOfDay, commonTexts } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
 import { saveOrAsk } from './closure.js';
-import { bookingsByUnit, facilityState, refresh } from './facility.js';
+import { facilityState, refresh } from './facility.js';
+import { holderLink } from './holder.js';
 import { lockCard } from './lock/lock.js';
 import { ratesCard } from './inventory/rates.js';
-import { PHOTO_SIZE, readWithEtag } from './resource-edit.js';
+import { PHOTO_SIZE } from './resource-edit.js';
 import { addForm, close, edit, editing, fail, field, fieldReader, openAddForm } from './resource-forms.js';
 import { rulesForm } from './resource-rules.js';
 import { spanText } from './times.js';
@@ -25,9 +26,6 @@ import { workersCard } from './visits/workers.js';
 
 const CONDITIONS = /** @type {const} */ (['good', 'worn', 'damaged']);
 const MAX_PHOTOS = 10;
-
-/** The resource whose ETag has been requested, for edits. */
-let etagResourceId = '';
 
 /**
  * @param {SubmitEvent} event
@@ -139,14 +137,14 @@ const editUnit = (unit, change) =>
 
 /** @param {Unit} unit */
 function unitRow(unit) {
-  const holder = bookingsByUnit().get(unit.unitId);
+  const { holder, status } = unit;
   return html`<li class=${unit.retired ? 'over' : ''}>
     <span class="grow"
       ><b>${unit.code}</b>${
         unit.retired
-          ? html`<small>${texts.takenAway}</small>`
+          ? html`<small>${status === 'lost' ? texts.isLost : texts.takenAway}</small>`
           : holder
-            ? html`<small><a href="#/booking/${holder.bookingId}">${texts.isOut}</a></small>`
+            ? html`<small>${holderLink(unit)}</small>`
             : nothing
       }</span
     >
@@ -179,12 +177,6 @@ function unitRow(unit) {
 
 /** @param {Resource} resource */
 export function resourcePage(resource) {
-  if (etagResourceId !== resource.resourceId) {
-    etagResourceId = resource.resourceId;
-    readWithEtag(resource.resourceId).catch(() => {
-      etagResourceId = '';
-    });
-  }
   const isRoom = resource.kind === 'room';
   const upcomingBlackouts = resource.blackouts.filter(each => Date.parse(each.end) > now());
   return html`<main class="split">

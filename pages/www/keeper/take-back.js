@@ -3,7 +3,7 @@ import { toMajor, toMinor } from '../shared/amounts.js';
 import { redraw, html, icon, nothing, showToast } from '../shared/render.js';
 import { cameraButton, uploadPhoto } from '../shared/photo.js';
 import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
-import { residentLabel } from './day.js';
+import { residentLabel } from './holder.js';
 import {
   heldDepositOf,
   isCashDeposit,

@@ -5,7 +5,7 @@ import { html } from '../shared/render.js';
 import { cachedResource } from '../shared/polling.js';
 import { cashRefundsCard } from '../shared/statement/cash-refunds.js';
 import { statementView } from '../shared/statement/statement.js';
-import { residentLabel } from './day.js';
+import { residentLabel } from './holder.js';
 import { facilityState, bookingLabel } from './facility.js';
 import { relativeTime } from './times.js';
 import { texts } from './texts.js';

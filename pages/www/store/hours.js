@@ -5,7 +5,8 @@ import { hoursCards } from '../shared/hours.js';
 import { readPhone } from '../shared/phone.js';
 import { errorMessage, commonTexts, UserError } from '../shared/i18n.js';
 import { saveHours } from './coming/closing.js';
-import { editProfile, mustDecideFirst, storeState } from './store-state.js';
+import { editProfile } from './profile-edit.js';
+import { mustDecideFirst, storeState } from './store-state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Hours} Hours */
@@ -15,6 +16,8 @@ import { texts } from './texts.js';
  * @type {Hours | null}
  */
 let draft = null;
+/** The profile from which the draft began. */
+let seen = storeState.profile;
 let error = '';
 
 /** @returns {Hours} */
@@ -22,6 +25,7 @@ const hours = () => draft ?? storeState.profile?.hours ?? { weekly: [] };
 
 /** @param {Hours} next */
 function change(next) {
+  if (!draft) seen = storeState.profile;
   draft = next;
   error = '';
   redraw();
@@ -29,7 +33,7 @@ function change(next) {
 
 async function save() {
   try {
-    await saveHours(hours(), () => {
+    await saveHours(seen, hours(), () => {
       draft = null;
       showToast(commonTexts.saved);
     });
@@ -46,7 +50,7 @@ async function savePhone(event) {
   const typed = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('phone')).trim();
   phoneError = '';
   try {
-    await editProfile({ phone: typed && (await readPhone(typed, texts.phone)) });
+    await editProfile(storeState.profile, { phone: typed && (await readPhone(typed, texts.phone)) });
     showToast(commonTexts.saved);
   } catch (failure) {
     phoneError = failure instanceof UserError ? `${failure.message} · ${texts.areaCode}` : errorMessage(failure);

@@ -1,10 +1,10 @@
 /// The store app's state, and the requests that load and change it.
-import { ApiError, requestJson, requestWithRetry, now, sendRequest, sleep } from '../shared/api.js';
+import { requestJson, requestWithRetry, now, sleep } from '../shared/api.js';
 import { redraw, showToast } from '../shared/render.js';
 import { watchList } from '../shared/long-poll.js';
 import { nameOf } from '../shared/names.js';
 import { playCancelled, playRing } from '../shared/sound.js';
-import { changeStore } from '../shared/store-profile.js';
+
 import { onWake } from '../shared/wake.js';
 import { weight } from '../shared/weights.js';
 import { setTimeZone, errorMessage, commonTexts } from '../shared/i18n.js';
@@ -20,8 +20,7 @@ export const storeState = {
   id: '',
   /** @type {Store | null} */
   profile: null,
-  /** The profile's ETag, for edits. */
-  etag: '',
+
   /** Whether the user is an operator, whose edits also confirm the store's proposed changes. */
   isOperator: false,
   /** Only the store's own staff may deliver, scan members' cards and coupons, and get its alerts. */
@@ -102,10 +101,8 @@ async function poll(load, intervalMs) {
   }
 }
 
-async function readProfile() {
-  const response = await sendRequest('GET', `/v1/stores/${storeState.id}`);
-  storeState.etag = response.headers.get('ETag') ?? '';
-  setProfile(await response.json());
+export async function readProfile() {
+  setProfile(await requestJson('GET', `/v1/stores/${storeState.id}`));
 }
 
 /** @param {Store} profile */
@@ -132,39 +129,10 @@ export async function changeAvailability(change) {
   redraw();
 }
 
-/**
- * Changes part of the profile. `If-Match` keeps it from overwriting another user's edit.
- * @param {Partial<Store>} change
- * @param {number} [cancelsAtMost]
- */
-export const editProfile = (change, cancelsAtMost) =>
-  writeProfile(() => changeStore(storeState.profile, change, storeState.etag, cancelsAtMost));
-
-/**
- * Submits all of the store's licences for an operator's review.
- * @param {Store['licences']} licences
- */
-export const proposeLicences = licences =>
-  writeProfile(() =>
-    requestWithRetry('PUT', `/v1/stores/${storeState.id}/licence-proposal`, { licences }, { match: storeState.etag }),
-  );
-
 /** Whether an operator must review the store's proposal before editing. Saving would confirm or discard it unseen. */
 export const mustDecideFirst = () =>
   storeState.isOperator &&
   (storeState.profile?.proposed?.state === 'waiting' || storeState.profile?.confirmed === false);
-
-/** @param {() => Promise<unknown>} write */
-async function writeProfile(write) {
-  try {
-    await write();
-  } catch (failure) {
-    // Reloads the profile, so that the next attempt starts from the current version.
-    if (failure instanceof ApiError && failure.status === 412) await readProfile();
-    throw failure;
-  }
-  await readProfile();
-}
 
 /**
  * Each offer's last seen state, kept across reloads.

@@ -23,9 +23,9 @@ const editableRulebook = polled(async () => {
 /**
  * Saves a change with the ETag that was read, so that another operator's change is not overwritten.
  * @param {(rules: CityRules) => CityRules} change
+ * @param {ReturnType<typeof editableRulebook>['value']} [current] the version from which a form was filled
  */
-async function save(change) {
-  const current = editableRulebook().value;
+async function save(change, current = editableRulebook().value) {
   if (!current) return;
   try {
     await requestWithRetry('PUT', '/v1/rulebook', change(current.book.rules), { match: current.tag });
@@ -42,7 +42,7 @@ async function save(change) {
 const PROVIDERS = /** @type {(keyof typeof texts.providers)[]} */ (Object.keys(texts.providers));
 
 /** @param {Category} [kind] omitted for a new category */
-const editKind = kind =>
+const editKind = (kind, seen = editableRulebook().value) =>
   openFormDialog({
     title: kind ? localizedName(kind.name) : texts.newKind,
     button: commonTexts.save,
@@ -117,7 +117,7 @@ const editKind = kind =>
             ? rules.categories.map(each => (each.code === kind.code ? next : each))
             : [...rules.categories, next],
         };
-      }),
+      }, seen),
   });
 
 /**
@@ -188,7 +188,7 @@ const kindsTable = ({ categories }) =>
   });
 
 /** @param {Grade} [grade] omitted for a new grade, which becomes the highest */
-const editGrade = grade =>
+const editGrade = (grade, seen = editableRulebook().value) =>
   openFormDialog({
     title: grade ? localizedName(grade.name) : texts.newGrade,
     button: commonTexts.save,
@@ -226,7 +226,7 @@ const editGrade = grade =>
           ...rules,
           grades: grade ? rules.grades.map(each => (each.code === grade.code ? next : each)) : [...rules.grades, next],
         };
-      }),
+      }, seen),
   });
 
 /** @param {CityRules} rules */
@@ -301,7 +301,7 @@ const figuresOf = (rules, group) => (group === 'weights' ? rules : (rules[group]
  * @param {CityRules} rules
  * @param {keyof typeof FIGURES} group
  */
-const editFigures = (rules, group) =>
+const editFigures = (rules, group, seen = editableRulebook().value) =>
   openFormDialog({
     title: texts.groups[group],
     button: commonTexts.save,
@@ -325,7 +325,7 @@ const editFigures = (rules, group) =>
           ),
         };
         return group === 'weights' ? /** @type {CityRules} */ (figures) : { ...present, [group]: figures };
-      }),
+      }, seen),
   });
 
 /**

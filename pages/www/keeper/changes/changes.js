@@ -110,6 +110,8 @@ watchNotices(`facility:${facilityState.id}`, {
   'booking.changed.v1': ifByOthers(async event =>
     event.data.reason === 'move_refused' || (await isRenewal(event)) ? undefined : changeNotice(texts.moved, event),
   ),
+  'booking.delayed.v1': ({ data }) =>
+    data.visit ? undefined : notice(data.bookingId, texts.delayed, texts.delayedWhy, ''),
   'booking.corrected.v1': ifByOthers(correctionNotice),
   'booking.refunded.v1': ifByOthers(refundNotice),
 });

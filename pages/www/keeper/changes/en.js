@@ -4,6 +4,8 @@
 export default {
   cancelled: booking => `Cancelled: ${booking}`,
   moved: booking => `New time: ${booking}`,
+  delayed: booking => `No unit yet: ${booking}`,
+  delayedWhy: 'The units are overdue, damaged or lost. The resident was notified, and can cancel for free.',
   corrected: booking => `Corrected: ${booking}`,
   refunded: booking => `Refunded or waived: ${booking}`,
   reasons: {

@@ -5,6 +5,8 @@ export const isComplete = true;
 export default {
   cancelled: booking => `Cancelada: ${booking}`,
   moved: booking => `Novo horário: ${booking}`,
+  delayed: booking => `Ainda sem unidade: ${booking}`,
+  delayedWhy: 'As unidades estão em atraso, danificadas ou perdidas. O morador foi avisado e pode cancelar sem custos.',
   corrected: booking => `Corrigida: ${booking}`,
   refunded: booking => `Reembolso ou dispensa: ${booking}`,
   reasons: {

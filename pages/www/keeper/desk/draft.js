@@ -8,6 +8,10 @@ const emptyDraft = () => ({
   borrower: undefined,
   name: '',
   phone: '',
+  /** Whether the service knows a similar person, and whether the keeper says that this is another one. */
+  isSimilar: false,
+  isNewBorrower: false,
+  isBesidesReservation: false,
   startedOn: '',
   /** Empty for each tool's usual period. */
   dueOn: '',

@@ -1,9 +1,9 @@
 /// The walk-in loan: the scanned tools, a name and one tap. The service previews due times, warnings and the price.
 import { WallClock } from '../../resident/borrow/times.js';
-import { requestJson, requestWithRetry } from '../../shared/api.js';
+import { ApiError, requestJson, requestWithRetry } from '../../shared/api.js';
 import { connection } from '../../shared/connection.js';
 import { formatEnd } from '../../shared/end-time.js';
-import { addDays, commonTexts, errorMessage, formatMoney } from '../../shared/i18n.js';
+import { UserError, addDays, commonTexts, errorMessage, formatMoney } from '../../shared/i18n.js';
 import { pageOf } from '../../shared/lists.js';
 import { nameOf } from '../../shared/names.js';
 import { polledByKey } from '../../shared/polling.js';
@@ -12,14 +12,21 @@ import { resourceIllustration } from '../../shared/resource-picture.js';
 import { loadStyles } from '../../shared/styles.js';
 import { refusalText } from '../../shared/refusal.js';
 import { isRunning, runAction } from '../actions.js';
-import { bookingsByUnit, facilityState, refresh, resourceName, today } from '../facility.js';
+import { facilityState, refreshUnits, resourceName, today } from '../facility.js';
+import { beginHandOut } from '../hand-out.js';
+import { holderLink } from '../holder.js';
+import { texts as keeperTexts } from '../texts.js';
+import { spanText } from '../times.js';
 import { addToLoan, changeDraft, discardDraft, draft } from './draft.js';
+import { hasLetters, identify } from './identify.js';
 import { borrowerSummary, borrowersPath, settledText } from './people.js';
-import { isLendable, isTool, normalizeText, unitWithLabel } from './shelf.js';
+import { isLendable, normalizeText, unitsMatching, unitWithLabel } from './shelf.js';
 import { texts } from './texts.js';
 
 await loadStyles(new URL('desk.css', import.meta.url));
 
+/** @typedef {import('../../types.js').Booking} Booking */
+/** @typedef {import('../../types.js').Unit} Unit */
 /** @typedef {import('../../types.js').Borrower} Borrower */
 /** @typedef {import('../../types.js').DeskLoanPreview} Preview */
 /** @typedef {Event & {target: HTMLInputElement}} InputEvent */
@@ -30,19 +37,19 @@ const SUGGESTED_TOOLS = 8;
 /** Counts the loans, so that a new one reuses no response. */
 let loanNumber = 0;
 const afterLoanNumber = (/** @type {string} */ key) => key.slice(key.indexOf(' ') + 1);
-const previews = polledByKey(
-  key => requestJson('POST', `/v1/facilities/${facilityState.id}/loan-previews`, { body: afterLoanNumber(key) }),
-  60,
-);
-const searches = polledByKey(
-  key => requestJson('GET', pageOf(borrowersPath(afterLoanNumber(key)), SUGGESTED_BORROWERS)),
-  60,
-);
+/** @type {(body: unknown) => Promise<Preview>} */
+const readPreview = body => requestJson('POST', `/v1/facilities/${facilityState.id}/loan-previews`, { body });
+/** @type {(text: string) => Promise<Borrower[]>} */
+const findBorrowers = async text =>
+  text ? (await requestJson('GET', pageOf(borrowersPath(text), SUGGESTED_BORROWERS))).items : [];
+const previews = polledByKey(key => readPreview(afterLoanNumber(key)), 60);
+const searches = polledByKey(key => findBorrowers(afterLoanNumber(key)), 60);
 const settledName = settledText();
+const settledPhone = settledText();
 
 /** The request without a new borrower, whose details do not change the preview. */
 function loanRequest() {
-  const { units, borrower, startedOn, dueOn, dueTime, isFree } = draft;
+  const { units, borrower, startedOn, dueOn, dueTime, isFree, isBesidesReservation } = draft;
   const end =
     dueOn && dueTime
       ? new Date(new WallClock(facilityState.profile?.zone ?? 'UTC').at(dueOn, dueTime)).toISOString()
@@ -53,6 +60,7 @@ function loanRequest() {
     startedOn: startedOn || undefined,
     dueOn: dueOn || undefined,
     free: isFree || undefined,
+    besidesReservation: isBesidesReservation || undefined,
   };
 }
 
@@ -60,8 +68,10 @@ const currentPreview = () => previews(`${loanNumber} ${JSON.stringify(loanReques
 
 /** @returns {Borrower[]} */
 function suggestedBorrowers() {
-  const search = settledName(draft.name.trim());
-  return (search && searches(`${loanNumber} ${search}`).value?.items) || [];
+  const found = [settledPhone(draft.phone.trim()), settledName(draft.name.trim())].flatMap(
+    text => (text && searches(`${loanNumber} ${text}`).value) || [],
+  );
+  return [...new Map(found.map(each => [each.residentId, each])).values()];
 }
 
 function close() {
@@ -74,21 +84,44 @@ function close() {
 const cashOf = ({ fee, deposit }) => ({ ...fee, amount: fee.amount + deposit.amount });
 
 /** @param {Preview} preview */
+const termsOf = preview =>
+  JSON.stringify([cashOf(preview).amount, preview.units.map(unit => [unit.refusal, unit.warnings])]);
+
+/**
+ * Chooses the borrower whom a typed member number or phone number identifies.
+ * @param {Preview} shown
+ * @returns {Promise<boolean>} false if that borrower's price or warnings differ, so that the keeper must look again
+ */
+async function chooseByNumber(shown) {
+  const [name, phone] = [draft.name.trim(), draft.phone.trim()];
+  if (draft.borrower || draft.isNewBorrower || !(phone || /\p{N}/u.test(name))) return true;
+  const [byName, byPhone] = await Promise.all([findBorrowers(name), findBorrowers(phone)]);
+  const borrower = identify(name, byName, byPhone);
+  if (!borrower && !hasLetters(name)) throw new UserError(texts.numberUnknown);
+  if (!borrower) return true;
+  changeDraft({ borrower });
+  return termsOf(await readPreview(loanRequest())) === termsOf(shown);
+}
+
+/** @param {Preview} preview */
 const checkOut = preview =>
   runAction(
     'loan',
     async () => {
+      if (!(await chooseByNumber(preview))) return;
       const { borrower } = await requestWithRetry('POST', `/v1/facilities/${facilityState.id}/loans`, {
         ...loanRequest(),
         borrower: draft.borrower ? undefined : { name: draft.name.trim(), phone: draft.phone.trim() || undefined },
+        newBorrower: (!draft.borrower && draft.isNewBorrower) || undefined,
         costsAtMost: cashOf(preview),
       });
+      await refreshUnits();
       close();
       showToast(texts.lent(borrower.name));
-      refresh().catch(() => {});
     },
     failure => {
       draft.error = errorMessage(failure);
+      draft.isSimilar ||= failure instanceof ApiError && failure.code === 'borrower_exists';
       currentPreview().reload();
     },
   );
@@ -114,6 +147,27 @@ async function readScan(event) {
   }
 }
 
+/** @param {Booking} reservation */
+function reservationPart(reservation) {
+  function handOut() {
+    const taken = beginHandOut(
+      reservation,
+      draft.units.map(each => each.unitId),
+    );
+    const units = draft.units.filter(each => !taken.includes(each.unitId));
+    loanNumber++;
+    if (units.length) changeDraft({ units });
+    else discardDraft();
+  }
+  return html`<small class="line">${spanText(reservation)}</small
+    ><span class="row wrap"
+      ><button type="button" class="go" @click=${handOut}>${texts.handOutReservation}</button
+      ><button type="button" @click=${() => changeDraft({ isBesidesReservation: true })}>
+        ${texts.lendBesides}
+      </button></span
+    >`;
+}
+
 /**
  * @param {string} unitId
  * @param {Preview['units'][number]} [planned]
@@ -124,7 +178,7 @@ function unitRow(unitId, planned) {
   if (!unit || !tool) return nothing;
   /** @type {Record<string, string>} */
   const warnings = texts.warnings;
-  const { end, refusal, latestEnd } = planned ?? {};
+  const { end, refusal, latestEnd, reservation } = planned ?? {};
   const lendEarlier = () =>
     changeDraft({ units: draft.units.map(each => (each.unitId === unitId ? { unitId, end: latestEnd } : each)) });
   const remove = () =>
@@ -136,7 +190,7 @@ function unitRow(unitId, planned) {
         ><span class="unit-label">${unit.code}</span> ${end && !refusal ? texts.due(formatEnd(end)) : ''}</small
       >${planned?.warnings.map(code => html`<small class="line hot">${warnings[code] ?? code}</small>`)}${
         refusal ? html`<small class="line hot" role="alert">${refusalText(refusal)}</small>` : nothing
-      }${latestEnd ? html`<button type="button" @click=${lendEarlier}>${texts.dueEarlier(formatEnd(latestEnd))}</button>` : nothing}</span
+      }${reservation ? reservationPart(reservation) : nothing}${latestEnd ? html`<button type="button" @click=${lendEarlier}>${texts.dueEarlier(formatEnd(latestEnd))}</button>` : nothing}</span
     ><button type="button" class="plain square" aria-label=${texts.remove(nameOf(tool))} @click=${remove}>
       ${icon('close')}
     </button>
@@ -154,7 +208,11 @@ function borrowerPart() {
   if (borrower)
     return html`<div class="title">
         <h3>${texts.borrower}</h3>
-        <button type="button" class="plain" @click=${() => changeDraft({ borrower: undefined, wantsFocus: true })}>
+        <button
+          type="button"
+          class="plain"
+          @click=${() => changeDraft({ borrower: undefined, isBesidesReservation: false, wantsFocus: true })}
+        >
           ${texts.change}
         </button>
       </div>
@@ -174,7 +232,7 @@ function borrowerPart() {
           pattern=".*\\S.*"
           autocomplete="off"
           .value=${live(draft.name)}
-          @input=${(/** @type {InputEvent} */ { target }) => changeDraft({ name: target.value })}
+          @input=${(/** @type {InputEvent} */ { target }) => changeDraft({ name: target.value, isSimilar: false, isNewBorrower: false })}
           @keydown=${readScan}
       /></label>
       <label class="field"
@@ -184,7 +242,7 @@ function borrowerPart() {
           maxlength="40"
           autocomplete="off"
           .value=${live(draft.phone)}
-          @input=${(/** @type {InputEvent} */ { target }) => changeDraft({ phone: target.value })}
+          @input=${(/** @type {InputEvent} */ { target }) => changeDraft({ phone: target.value, isSimilar: false, isNewBorrower: false })}
           @keydown=${readScan}
       /></label>
     </div>
@@ -194,7 +252,7 @@ function borrowerPart() {
             <small>${texts.known}</small>${known.map(suggestion)}
           </div>`
         : html`<small>${texts.noAccount}</small>`
-    }`;
+    }${known.length || draft.isSimilar ? html`<label class="tick"><input type="checkbox" .checked=${live(draft.isNewBorrower)} @change=${(/** @type {InputEvent} */ { target }) => changeDraft({ isNewBorrower: target.checked })} /><span>${texts.otherPerson}</span></label>` : nothing}`;
 }
 
 /**
@@ -300,44 +358,59 @@ export function loanCard() {
 }
 
 /**
- * Lists the units on the shelf whose label or tool matches a search.
+ * Lists the units that are not on the shelf, unless the page lists their loan.
+ * @param {Unit[]} found
+ * @param {Booking[]} listed
+ */
+function awayPart(found, listed) {
+  const listedIds = new Set(listed.map(booking => booking.bookingId));
+  const units = found.filter(unit => unit.status !== 'on_shelf' && !listedIds.has(unit.holder?.bookingId ?? ''));
+  /** @type {Record<string, string>} */
+  const states = { damaged: keeperTexts.conditions.damaged, lost: keeperTexts.isLost, retired: keeperTexts.takenAway };
+  return unitList('away', texts.notOnShelf, units, unit => (unit.holder ? holderLink(unit) : states[unit.status]));
+}
+
+/**
+ * Lists the units whose label or tool matches a search.
  * @param {string} query normalised
  * @param {() => void} onChosen
+ * @param {Booking[]} listed the bookings that the search has found
  */
-export function shelfPart(query, onChosen) {
-  const out = bookingsByUnit();
-  const words = query.split(/\s+/);
-  const units = [...facilityState.resources.values()]
-    .filter(tool => isTool(tool) && !tool.retired)
-    .flatMap(tool =>
-      tool.units.filter(
-        unit =>
-          !unit.retired &&
-          unit.condition !== 'damaged' &&
-          !out.has(unit.unitId) &&
-          !draft.units.some(each => each.unitId === unit.unitId) &&
-          words.every(word => normalizeText(`${tool.name} ${tool.secondName ?? ''} ${unit.code}`).includes(word)),
-      ),
-    );
+export function shelfPart(query, onChosen, listed) {
+  const found = unitsMatching(query);
+  const units = found.filter(
+    unit => unit.status === 'on_shelf' && !draft.units.some(each => each.unitId === unit.unitId),
+  );
   /** @param {string} unitId */
   const choose = unitId => {
     onChosen();
     addToLoan(unitId);
   };
-  return units.length
-    ? html`<section class="stack" aria-labelledby="shelf">
-        <h2 id="shelf">${texts.onShelf}</h2>
+  const lendButton = (/** @type {Unit} */ { unitId }) =>
+    html`<button @click=${() => choose(unitId)}>${texts.lend}</button>`;
+  return html`${unitList('shelf', texts.onShelf, units, lendButton)}${awayPart(found, listed)}`;
+}
+
+/**
+ * @param {string} id
+ * @param {string} title
+ * @param {Unit[]} units
+ * @param {(unit: Unit) => unknown} end of a row
+ */
+const unitList = (id, title, units, end) =>
+  units.length
+    ? html`<section class="stack" aria-labelledby=${id}>
+        <h2 id=${id}>${title}</h2>
         <ul class="card list">
           ${units.slice(0, SUGGESTED_TOOLS).map(
             unit =>
               html`<li>
                 <span class="grow"
                   ><b>${resourceName(unit.resourceId)}</b> <span class="unit-label">${unit.code}</span></span
-                ><button @click=${() => choose(unit.unitId)}>${texts.lend}</button>
+                >${end(unit)}
               </li>`,
           )}
         </ul>
         ${units.length > SUGGESTED_TOOLS ? html`<small>${commonTexts.moreChoices(units.length - SUGGESTED_TOOLS)}</small>` : nothing}
       </section>`
     : nothing;
-}

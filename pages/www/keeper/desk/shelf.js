@@ -14,6 +14,23 @@ export const isTool = resource => resource?.kind === 'items' && !isStall(resourc
 export const isLendable = unit => isTool(facilityState.resources.get(unit.resourceId));
 
 /**
+ * Finds the units whose label or tool has every word. Retired ones need their whole label.
+ * @param {string} query normalised
+ */
+export function unitsMatching(query) {
+  const words = query.split(/\s+/);
+  return [...facilityState.resources.values()]
+    .filter(isTool)
+    .flatMap(tool =>
+      tool.units.filter(unit =>
+        unit.retired || (tool.retired && !unit.holder)
+          ? unit.retired && normalizeText(unit.code) === query
+          : words.every(word => normalizeText(`${tool.name} ${tool.secondName ?? ''} ${unit.code}`).includes(word)),
+      ),
+    );
+}
+
+/**
  * Finds the unit with a label. Case matters only if two labels differ in nothing else.
  * @param {string} label
  */

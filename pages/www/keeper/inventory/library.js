@@ -1,30 +1,30 @@
 /// The inventory of a tool library: a search, the categories, and each tool's units with their states.
 import { scanButton } from '../../shared/camera-scan.js';
-import { lastDay } from '../../shared/end-time.js';
-import { formatDate } from '../../shared/i18n.js';
+
 import { nameOf } from '../../shared/names.js';
 import { html, icon, live, nothing, redraw } from '../../shared/render.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
 import { loadStyles } from '../../shared/styles.js';
-import { bookingsByUnit, facilityState, selectDay, today } from '../facility.js';
+
+import { holderLink } from '../holder.js';
 import { texts as keeperTexts } from '../texts.js';
-import { categoriesOf, countIn, matching, stockOf } from './stock.js';
+import { categoriesOf, countIn, labelled, matching, unitsInService } from './stock.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Resource} Resource */
-/** @typedef {import('./stock.js').Stock} Stock */
+/** @typedef {import('../../types.js').Unit} Unit */
 
 await loadStyles(new URL('library.css', import.meta.url));
 
 const PAGE_SIZE = 50;
 const FIRST_CATEGORIES = 12;
 const METER_MARKS = 16;
-const ORDER = ['shelf', 'out', 'overdue', 'damaged'];
+const ORDER = ['on_shelf', 'out', 'overdue', 'damaged'];
 
 const view = {
   typed: '',
   category: '',
-  /** @type {import('./stock.js').State | 'all'} */
+  /** @type {Unit['status'] | 'all'} */
   state: 'all',
   shown: PAGE_SIZE,
   showsAllCategories: false,
@@ -58,38 +58,33 @@ function rail(tools) {
   </nav>`;
 }
 
-/** @param {import('./stock.js').Piece} piece */
-const pieceCard = ({ code, state, loan }) =>
-  html`<li data-state=${state}>
-    <b>${code}</b>${
-      loan
-        ? html`<a href="#/booking/${loan.bookingId}"
-            >${loan.residentName ?? keeperTexts.resident} ·
-            ${state === 'overdue' ? texts.states.overdue : texts.due(formatDate(lastDay(loan.end)))}</a
-          >`
-        : html`<small>${facilityState.isOperator && state === 'shelf' ? '' : texts.states[state]}</small>`
-    }
+const STATES = { ...texts.states, lost: keeperTexts.isLost, retired: keeperTexts.takenAway };
+
+/** @param {Unit} unit */
+const pieceCard = unit =>
+  html`<li data-state=${unit.status}>
+    <b>${unit.code}</b>${unit.holder ? holderLink(unit) : html`<small>${STATES[unit.status]}</small>`}
   </li>`;
 
-/** @param {Stock} stock */
-function shelfCell(stock) {
-  const { tool, pieces } = stock;
+/** @param {Resource} tool */
+function shelfCell(tool) {
+  const pieces = unitsInService(tool);
   if (tool.retired) return html`<span class="soft">${keeperTexts.isRetired}</span>`;
-  // An operator sees no loans.
-  if (facilityState.isOperator) return texts.units(pieces.length);
-  const states = pieces.map(piece => piece.state).sort((one, other) => ORDER.indexOf(one) - ORDER.indexOf(other));
-  return html`<b>${countIn([stock], 'shelf')}</b> <span class="soft">${texts.of(pieces.length)}</span>
+
+  const states = pieces.map(piece => piece.status).sort((one, other) => ORDER.indexOf(one) - ORDER.indexOf(other));
+  return html`<b>${countIn([tool], 'on_shelf')}</b> <span class="soft">${texts.of(pieces.length)}</span>
     <span class="shelf-meter" aria-hidden="true"
       >${states.length > METER_MARKS ? nothing : states.map(state => html`<i data-state=${state}></i>`)}</span
     >`;
 }
 
 /**
- * @param {Stock} stock
+ * @param {Resource} tool
  * @param {boolean} isOpen
  */
-function toolRow(stock, isOpen) {
-  const { tool, pieces } = stock;
+function toolRow(tool, isOpen) {
+  const found = labelled(tool, view.typed);
+  const pieces = found.length ? found : unitsInService(tool);
   const { loanDays, renewals } = tool.rules;
   const [category, ...others] = tool.categories ?? [];
   return html`<li class=${isOpen ? 'is-open' : ''}>
@@ -100,7 +95,7 @@ function toolRow(stock, isOpen) {
           ><small>${category && others.length ? texts.andMore(category, others.length) : category}</small></span
         ></a
       >
-      <div>${shelfCell(stock)}</div>
+      <div>${shelfCell(tool)}</div>
       <div class="stock-loan">
         ${loanDays ? texts.days(loanDays) : texts.byTheHour}${renewals ? html`<small>${texts.renewals(renewals)}</small>` : nothing}
       </div>
@@ -123,16 +118,14 @@ function toolRow(stock, isOpen) {
   </li>`;
 }
 
-/** @param {Stock[]} stocks */
-function stateFilters(stocks) {
-  const states = /** @type {const} */ (['all', 'out', 'overdue', 'damaged']).filter(
-    state => !facilityState.isOperator || state === 'all' || state === 'damaged',
-  );
+/** @param {Resource[]} tools */
+function stateFilters(tools) {
+  const states = /** @type {const} */ (['all', 'out', 'overdue', 'damaged']);
   return html`<div class="stock-states">
     ${states.map(
       state =>
         html`<button aria-pressed=${view.state === state} @click=${() => filterBy({ state })}>
-          ${texts.states[state]}${state === 'all' ? nothing : html`<span class=${state === 'overdue' && countIn(stocks, state) ? 'hot' : ''}>${countIn(stocks, state)}</span>`}
+          ${texts.states[state]}${state === 'all' ? nothing : html`<span class=${state === 'overdue' && countIn(tools, state) ? 'hot' : ''}>${countIn(tools, state)}</span>`}
         </button>`,
     )}
   </div>`;
@@ -143,13 +136,8 @@ function stateFilters(stocks) {
  * @param {unknown} actions the buttons beside the search
  */
 export function libraryPage(tools, actions) {
-  // Today's bookings include every running loan.
-  if (!facilityState.isOperator) selectDay(today());
-  const loans = bookingsByUnit();
-  const stocks = matching(tools, view.typed)
-    .filter(tool => !view.category || tool.categories?.includes(view.category))
-    .map(tool => stockOf(tool, loans));
-  const listed = stocks.filter(stock => view.state === 'all' || countIn([stock], view.state));
+  const found = matching(tools, view.typed).filter(tool => !view.category || tool.categories?.includes(view.category));
+  const listed = found.filter(tool => view.state === 'all' || countIn([tool], view.state));
   const hidden = listed.length - view.shown;
   return html`<main class="library">
     <div class="row wrap">
@@ -170,16 +158,16 @@ export function libraryPage(tools, actions) {
         <h2 id="stock" aria-live="polite">
           ${texts.tools(listed.length)} <span class="soft">${texts.units(countIn(listed, view.state))}</span>
         </h2>
-        ${stateFilters(stocks)}
+        ${stateFilters(found)}
       </div>
       ${
         listed.length
           ? html`<div class="stock-row soft" aria-hidden="true">
-                <span>${texts.tool}</span><span>${facilityState.isOperator ? '' : texts.states.shelf}</span
+                <span>${texts.tool}</span><span>${texts.states.on_shelf}</span
                 ><span class="stock-loan">${texts.loan}</span>
               </div>
               <ul>
-                ${listed.slice(0, view.shown).map(stock => toolRow(stock, listed.length === 1 || stock.tool.resourceId === view.openId))}
+                ${listed.slice(0, view.shown).map(tool => toolRow(tool, listed.length === 1 || tool.resourceId === view.openId))}
               </ul>`
           : html`<p class="soft">${texts.nothing}</p>`
       }

@@ -1,10 +1,7 @@
 /// Filters and counts a facility's tools by words, category and state.
 
 /** @typedef {import('../../types.js').Resource} Resource */
-/** @typedef {import('../../types.js').Booking} Booking */
-/** @typedef {'shelf' | 'out' | 'overdue' | 'damaged'} State */
-/** @typedef {{code: string, state: State, loan?: Booking}} Piece */
-/** @typedef {{tool: Resource, pieces: Piece[]}} Stock */
+/** @typedef {import('../../types.js').Unit} Unit */
 
 /** @param {string} text */
 const fold = text =>
@@ -13,31 +10,25 @@ const fold = text =>
     .replace(/[\u0300-\u036f]/g, '')
     .toLowerCase();
 
-/**
- * @param {Resource} tool
- * @param {Map<string, Booking>} loans by unit ID
- * @returns {Stock}
- */
-export const stockOf = (tool, loans) => ({
-  tool,
-  pieces: tool.units
-    .filter(unit => !unit.retired)
-    .map(({ unitId, code, condition }) => {
-      const loan = loans.get(unitId);
-      if (loan) return { code, loan, state: loan.state === 'overdue' ? 'overdue' : 'out' };
-      return { code, state: condition === 'damaged' ? 'damaged' : 'shelf' };
-    }),
-});
+/** @param {Resource} tool */
+export const unitsInService = tool => tool.units.filter(unit => !unit.retired);
 
 /**
  * Counts the units in a state. An overdue unit is on loan too.
- * @param {Stock[]} stocks
- * @param {State | 'all'} wanted
+ * @param {Resource[]} tools
+ * @param {Unit['status'] | 'all'} wanted
  */
-export const countIn = (stocks, wanted) =>
-  stocks
-    .flatMap(stock => stock.pieces)
-    .filter(({ state }) => wanted === 'all' || state === wanted || (wanted === 'out' && state === 'overdue')).length;
+export const countIn = (tools, wanted) =>
+  tools
+    .flatMap(unitsInService)
+    .filter(({ status }) => wanted === 'all' || status === wanted || (wanted === 'out' && status === 'overdue')).length;
+
+/**
+ * Returns a tool's units whose whole label is typed, in any state.
+ * @param {Resource} tool
+ * @param {string} typed
+ */
+export const labelled = (tool, typed) => tool.units.filter(unit => fold(unit.code) === fold(typed.trim()));
 
 /**
  * Returns the tools that have every word in a name, a label or a category. A whole label finds only its tool.
@@ -47,8 +38,8 @@ export const countIn = (stocks, wanted) =>
 export function matching(tools, typed) {
   const query = fold(typed.trim());
   if (!query) return tools;
-  const labelled = tools.filter(tool => tool.units.some(unit => fold(unit.code) === query));
-  if (labelled.length) return labelled;
+  const withLabel = tools.filter(tool => labelled(tool, typed).length);
+  if (withLabel.length) return withLabel;
   return tools.filter(({ name, secondName, categories = [], units }) => {
     const text = fold([name, secondName, ...categories, ...units.map(unit => unit.code)].join(' '));
     return query.split(/\s+/).every(word => text.includes(word));

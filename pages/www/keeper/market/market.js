@@ -9,7 +9,8 @@ import { polled } from '../../shared/polling.js';
 import { dateText, stallsText } from '../../shared/markets/markets.js';
 import { UserError, formatDay, addDays, commonTexts } from '../../shared/i18n.js';
 import { saveOrAsk } from '../closure.js';
-import { facilityState, refresh, saveHours, today } from '../facility.js';
+import { facilityState, refresh, today } from '../facility.js';
+import { saveProfile } from '../facility-edit.js';
 import { resourceRow } from '../resources.js';
 import { addNumberedUnits } from '../units.js';
 import { texts as keeperTexts } from '../texts.js';
@@ -50,7 +51,8 @@ let progress = '';
  */
 async function addStalls({ name = '', count, fee, deposit }) {
   await refresh();
-  if (!stalls().length && hours().weekly.length) await saveHours({ ...hours(), weekly: [] });
+  if (!stalls().length && hours().weekly.length)
+    await saveProfile(facilityState.profile, { hours: { ...hours(), weekly: [] } });
   const [perBooking, held] = [fee, deposit].map(amount =>
     Number(amount) ? { amount: Number(amount), currency: city.currency } : undefined,
   );
@@ -101,13 +103,8 @@ const askForStalls = () =>
  */
 async function setDate(day, openings, cancelsAtMost) {
   const others = hours().exceptions.filter(each => each.date !== day && each.date >= addDays(today(), -1));
-  await saveHours(
-    {
-      ...hours(),
-      exceptions: openings.length || hours().weekly.length ? [...others, { date: day, openings }] : others,
-    },
-    cancelsAtMost,
-  );
+  const exceptions = openings.length || hours().weekly.length ? [...others, { date: day, openings }] : others;
+  await saveProfile(facilityState.profile, { hours: { ...hours(), exceptions } }, cancelsAtMost);
   await listed().reload();
 }
 

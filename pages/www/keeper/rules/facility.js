@@ -4,11 +4,13 @@ import { commonTexts } from '../../shared/i18n.js';
 import { formatPhone } from '../../shared/phone.js';
 import { html } from '../../shared/render.js';
 import { isTool } from '../desk/shelf.js';
-import { facilityState, refresh, saveProfile } from '../facility.js';
+import { facilityState, refresh } from '../facility.js';
+import { saveProfile } from '../facility-edit.js';
 import { texts } from './texts.js';
 
 function edit() {
-  const { phone, fairUse: { perWeek, coolDown, overdueBlocks } = {} } = facilityState.profile ?? {};
+  const { profile } = facilityState;
+  const { phone, fairUse: { perWeek, coolDown, overdueBlocks } = {} } = profile ?? {};
   openFormDialog({
     title: texts.facility,
     button: commonTexts.save,
@@ -37,7 +39,7 @@ function edit() {
       { name: 'overdueBlocks', label: texts.overdueBlocks, kind: 'tick', value: overdueBlocks },
     ],
     run: typed =>
-      saveProfile({
+      saveProfile(profile, {
         phone: typed.phone ?? '',
         fairUse: {
           perWeek: Number(typed.perWeek) || undefined,
@@ -51,7 +53,8 @@ function edit() {
 }
 
 function editLoans() {
-  const { loanDays, renewals = 1 } = facilityState.profile?.loanDefaults ?? {};
+  const { profile } = facilityState;
+  const { loanDays, renewals = 1 } = profile?.loanDefaults ?? {};
   const hasTools = [...facilityState.resources.values()].some(isTool);
   /** @type {import('../../shared/forms.js').Field[]} */
   const fields = [
@@ -73,7 +76,7 @@ function editLoans() {
     successText: commonTexts.saved,
     fields: fields.filter(({ name }) => hasTools || name !== 'forAllTools'),
     run: typed =>
-      saveProfile({
+      saveProfile(profile, {
         loanDefaults: {
           loanDays: Number(typed.loanDays),
           renewals: Number(typed.renewals),

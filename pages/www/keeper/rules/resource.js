@@ -1,7 +1,10 @@
 /// The less common rules of a room or tool: arrival, cleaning, refund tiers, and a share for a group.
 import { groupFields } from '../../shared/care/groups.js';
 import { folded, formField } from '../../shared/forms.js';
+import { getJson, pageOf } from '../../shared/lists.js';
+import { polled } from '../../shared/polling.js';
 import { html, nothing, repeat } from '../../shared/render.js';
+import { borrowersPath } from '../desk/people.js';
 import { facilityState } from '../facility.js';
 import { checkbox, field } from '../resource-forms.js';
 import { texts as visitTexts } from '../visits/texts.js';
@@ -13,13 +16,17 @@ import { texts } from './texts.js';
 const MAX_TIERS = 10;
 const APPROVAL_HOURS = 48;
 
-/** The groups that any room or tool of the facility uses. */
-export const usedGroups = () =>
-  [...facilityState.resources.values()].flatMap(({ rules, pricing }) => [
+const firstBorrower = polled(() => getJson(pageOf(borrowersPath(), 1)), 10);
+
+/** The groups that any room, tool or member of the facility has. */
+export const usedGroups = () => [
+  ...(firstBorrower().value?.groups ?? []),
+  ...[...facilityState.resources.values()].flatMap(({ rules, pricing }) => [
     ...(pricing?.rates ?? []).flatMap(rate => rate.group ?? []),
     ...(rules.groups ?? []),
     ...(rules.kept ? [rules.kept.group] : []),
-  ]);
+  ]),
+];
 
 /**
  * @param {Typed} text

@@ -6,7 +6,7 @@ import { commonTexts, errorMessage, formatMoney } from '../../shared/i18n.js';
 import { linePlaceholder } from '../../shared/lazy.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { residentLabel } from '../day.js';
+import { residentLabel } from '../holder.js';
 import { bookingLabel, linkBooking, refresh } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { spanText } from '../times.js';

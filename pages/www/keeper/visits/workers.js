@@ -3,7 +3,7 @@ import { ApiError, requestWithRetry } from '../../shared/api.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { isRunning, runAction } from '../actions.js';
-import { bookingsByUnit, refresh } from '../facility.js';
+import { refresh } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { addNumberedUnits } from '../units.js';
 import { texts } from './texts.js';
@@ -36,7 +36,7 @@ const remove = unit =>
 const workerRow = unit =>
   html`<li>
     ${icon('user')}<b class="grow">${unit.code}</b>${
-      bookingsByUnit().has(unit.unitId)
+      unit.holder
         ? html`<small>${texts.busy}</small>`
         : html`<button class="plain" aria-label=${keeperTexts.takeAwayOne(unit.code)} @click=${() => remove(unit)}>
             ${icon('close')}

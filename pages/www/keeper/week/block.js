@@ -1,5 +1,5 @@
 /// Blocking and unblocking a time of a room or tool.
-import { now } from '../../shared/api.js';
+import { now, requestJson } from '../../shared/api.js';
 import { WallClock } from '../../resident/borrow/times.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html } from '../../shared/render.js';
@@ -7,7 +7,7 @@ import { nameOf } from '../../shared/names.js';
 import { UserError } from '../../shared/i18n.js';
 import { saveOrAsk } from '../closure.js';
 import { facilityState } from '../facility.js';
-import { edit, readWithEtag } from '../resource-edit.js';
+import { edit } from '../resource-edit.js';
 import { texts as keeperTexts } from '../texts.js';
 import { spanText } from '../times.js';
 import { texts } from './texts.js';
@@ -24,7 +24,8 @@ const KEPT_MS = 14 * 86_400_000;
  * @param {number} [cancelsAtMost]
  */
 async function changeBlackouts(resourceId, change, cancelsAtMost) {
-  const resource = await readWithEtag(resourceId);
+  /** @type {Resource} */
+  const resource = await requestJson('GET', `/v1/resources/${resourceId}`);
   await edit(resource, { blackouts: change(resource.blackouts) }, cancelsAtMost);
 }
 

@@ -8,6 +8,7 @@ export default {
   resource: 'Room or tool',
   capacity: count => `Up to ${count} people`,
   bookedTools: count => `Tools with a booking this week: ${count}`,
+  search: 'Tool, label or borrower',
   closed: 'Closed',
   blocked: 'Blocked',
   allDay: 'All day',

@@ -10,6 +10,7 @@ export default {
   resource: 'Sala ou ferramenta',
   capacity: count => `Até ${count} pessoas`,
   bookedTools: count => `Ferramentas com reserva esta semana: ${count}`,
+  search: 'Ferramenta, etiqueta ou pessoa',
   closed: 'Fechado',
   blocked: 'Bloqueado',
   allDay: 'Todo o dia',

@@ -7,6 +7,7 @@ import { nameOf } from '../../shared/names.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
 import { formatEnd } from '../../shared/end-time.js';
 import { addDays, formatDay, formatTime, localDate, commonTexts } from '../../shared/i18n.js';
+import { normalizeText } from '../desk/shelf.js';
 import { facilityState, today } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { shortDay } from '../times.js';
@@ -32,7 +33,7 @@ import { texts } from './texts.js';
 const MAX_STAYS = 2;
 /** If the tools have more units than this, only those with a booking in the week get a row. */
 const FEW_UNITS = 30;
-/** If those rows are still more than a few, this many show at first. */
+/** If those rows are still more than a few, this many show at first, and a few more with each tap. */
 const FIRST_ROWS = 10;
 /** The capacity of a room for which none was set. */
 const NO_LIMIT = 10_000;
@@ -50,8 +51,9 @@ const LOOKS = {
   no_show: 'ended',
 };
 
-/** @type {Set<string>} the cells that show all their bookings, and the groups that show all their rows */
+/** @type {Set<string>} the cells that show all their bookings */
 const expanded = new Set();
+const toolRows = { search: '', shown: FIRST_ROWS };
 
 /**
  * @param {Range} one
@@ -78,29 +80,33 @@ const rangeText = ({ start, end }) =>
 /**
  * @param {Week} week
  * @param {Resource} resource
- * @param {string} [unitId] for a tool, the row's unit
+ * @param {import('../../types.js').Unit} [unit] for a tool, the row's unit
  * @returns {Stay[]} in time order
  */
-function staysOf(week, resource, unitId) {
+function staysOf(week, resource, unit) {
+  const unitId = unit?.unitId;
   const booked = week.bookings
     .filter(
       ({ state, lines }) =>
         LOOKS[state] &&
         lines.some(
           line =>
-            line.resourceId === resource.resourceId && (!unitId || line.units.some(unit => unit.unitId === unitId)),
+            line.resourceId === resource.resourceId && (!unitId || line.units.some(each => each.unitId === unitId)),
         ),
     )
     .map(booking => {
       const range = rangeOf(booking);
       const name = booking.residentName ?? keeperTexts.resident;
+      // One of several units may be back while the booking runs.
+      const isBack =
+        unit && ['in_use', 'overdue'].includes(booking.state) && unit.holder?.bookingId !== booking.bookingId;
       const time =
-        booking.state === 'overdue'
+        booking.state === 'overdue' && !isBack
           ? keeperTexts.late(Math.max(1, Math.floor((now() - Date.parse(booking.end)) / 60_000)))
           : rangeText(range);
       return {
         ...range,
-        look: LOOKS[booking.state] ?? '',
+        look: isBack ? 'ended' : (LOOKS[booking.state] ?? ''),
         title: unitId ? name : time,
         detail: unitId ? time : name,
         state: keeperTexts.states[booking.state],
@@ -166,14 +172,14 @@ const stayButton = (stay, selectedId) =>
   </button>`;
 
 /**
- * @param {string} key the cell or group that it expands
+ * @param {() => void} expand
  * @param {number} count
  */
-const moreButton = (key, count) =>
+const moreButton = (expand, count) =>
   html`<button
     class="stay more"
     @click=${() => {
-      expanded.add(key);
+      expand();
       redraw();
     }}
   >
@@ -204,7 +210,7 @@ function cellsOf(days, stays) {
  * @param {import('../../types.js').Unit} [unit]
  */
 function row(week, days, resource, unit) {
-  const stays = staysOf(week, resource, unit?.unitId);
+  const stays = staysOf(week, resource, unit);
   const taken = unit ? [] : [...stays, ...takenByRelated(week, resource)];
   const capacity = resource.rules.capacity ?? NO_LIMIT;
   const name = [nameOf(resource), unit?.code].filter(Boolean).join(' ');
@@ -219,7 +225,7 @@ function row(week, days, resource, unit) {
         stayButton(stay, week.selectedId),
       )}${
         shown.length < all.length
-          ? moreButton(key, all.length - shown.length)
+          ? moreButton(() => expanded.add(key), all.length - shown.length)
           : !all.length && day.end > now()
             ? html`<button
                 class="stay vacant"
@@ -245,6 +251,50 @@ function row(week, days, resource, unit) {
 }
 
 /**
+ * The rows of a tool library: only the units with a booking, the overdue ones first, and a few at a time.
+ * @param {Week} week
+ * @param {Day[]} days
+ * @param {Resource[]} tools
+ * @param {Map<string, string>} bookedUnits
+ */
+function bookedToolRows(week, days, tools, bookedUnits) {
+  const booked = tools.flatMap(tool =>
+    tool.units.filter(unit => !unit.retired && bookedUnits.has(unit.unitId)).map(unit => ({ tool, unit })),
+  );
+  const isLong = booked.length > FEW_UNITS;
+  const query = isLong ? normalizeText(toolRows.search) : '';
+  const found = booked
+    .filter(({ tool, unit }) =>
+      normalizeText(`${nameOf(tool)} ${unit.code}${bookedUnits.get(unit.unitId)}`).includes(query),
+    )
+    .sort((one, other) => Number(other.unit.status === 'overdue') - Number(one.unit.status === 'overdue'));
+  const shown = isLong ? found.slice(0, toolRows.shown) : found;
+  /** @param {Event & {target: HTMLInputElement}} event */
+  const search = ({ target }) => {
+    Object.assign(toolRows, { search: target.value, shown: FIRST_ROWS });
+    redraw();
+  };
+  return html`<tbody>
+    <tr class="group">
+      <th colspan="8" scope="rowgroup">
+        ${texts.bookedTools(booked.length)}${isLong ? html`<input type="search" class="tool-search" aria-label=${texts.search} placeholder=${texts.search} .value=${toolRows.search} @input=${search} />` : nothing}
+      </th>
+    </tr>
+    ${shown.map(({ tool, unit }) => row(week, days, tool, unit))}
+    ${
+      shown.length < found.length
+        ? html`<tr>
+            <th>
+              ${moreButton(() => (toolRows.shown += FEW_UNITS), Math.min(FEW_UNITS, found.length - shown.length))}
+            </th>
+            <td colspan="7"></td>
+          </tr>`
+        : nothing
+    }
+  </tbody>`;
+}
+
+/**
  * @param {Week} week
  * @param {import('../../types.js').Facility} facility
  */
@@ -254,38 +304,28 @@ export function weekTable(week, facility) {
     const date = addDays(week.monday, at);
     return { date, start: wall.at(date), end: wall.at(addDays(date, 1)), open: openings(facility.hours, wall, date) };
   });
-  const bookedUnits = new Set(
-    week.bookings
-      .filter(({ state }) => LOOKS[state])
-      .flatMap(({ lines }) => lines.flatMap(line => line.units.map(unit => unit.unitId))),
-  );
+  /** @type {Map<string, string>} the names of those who have booked each unit */
+  const bookedUnits = new Map();
+  for (const { state, lines, residentName = '' } of week.bookings)
+    for (const { unitId } of LOOKS[state] ? lines.flatMap(line => line.units) : [])
+      bookedUnits.set(unitId, `${bookedUnits.get(unitId) ?? ''} ${residentName}`);
   const group = (/** @type {string} */ title, /** @type {(resource: Resource) => boolean} */ belongs) => {
     const members = week.resources.filter(belongs);
     const isLarge =
       members.flatMap(resource => resource.units).filter(unit => !unit.retired).length > FEW_UNITS &&
       title === keeperTexts.kinds.items;
+    if (isLarge) return bookedToolRows(week, days, members, bookedUnits);
     const rows = members.flatMap(resource =>
       resource.kind === 'room'
         ? [row(week, days, resource)]
-        : resource.units
-            .filter(unit => !unit.retired && (!isLarge || bookedUnits.has(unit.unitId)))
-            .map(unit => row(week, days, resource, unit)),
+        : resource.units.filter(unit => !unit.retired).map(unit => row(week, days, resource, unit)),
     );
-    const shown = isLarge && rows.length > FEW_UNITS && !expanded.has(title) ? rows.slice(0, FIRST_ROWS) : rows;
-    return rows.length || isLarge
+    return rows.length
       ? html`<tbody>
           <tr class="group">
-            <th colspan="8" scope="rowgroup">${isLarge ? texts.bookedTools(rows.length) : title}</th>
+            <th colspan="8" scope="rowgroup">${title}</th>
           </tr>
-          ${shown}
-          ${
-            shown.length < rows.length
-              ? html`<tr>
-                  <th>${moreButton(title, rows.length - shown.length)}</th>
-                  <td colspan="7"></td>
-                </tr>`
-              : nothing
-          }
+          ${rows}
         </tbody>`
       : nothing;
   };

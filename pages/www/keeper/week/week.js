@@ -183,8 +183,7 @@ export function weekPage(day) {
   if (!value && !failure) loading.uses++;
   // A loan that was due before this week is still out.
   const bookings = value && [
-    ...value,
-    ...facilityState.overdue.filter(late => !value.some(each => each.bookingId === late.bookingId)),
+    ...new Map([...facilityState.overdue, ...value].map(each => [each.bookingId, each])).values(),
   ];
   const selected = bookings?.find(each => each.bookingId === selectedId);
   if (selected) linkBooking(selected);

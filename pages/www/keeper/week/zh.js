@@ -8,6 +8,7 @@ export default {
   resource: '场地或工具',
   capacity: (/** @type {number} */ count) => `最多 ${count} 人`,
   bookedTools: (/** @type {number} */ count) => `本周有预约的工具：${count} 件`,
+  search: '工具、编号或借用人',
   closed: '休息',
   blocked: '暂停预约',
   allDay: '全天',

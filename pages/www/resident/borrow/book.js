@@ -21,18 +21,18 @@ import { texts } from './texts.js';
 const HOUR = 3_600_000;
 
 /**
- * @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'> & {time?: Pick<Time, 'start' | 'loan'>}} wish
+ * @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'> & {time?: Pick<Time, 'start' | 'loan'>, day?: string}} wish
  * @param {number} [dates] of a weekly series
  */
-export function costs({ resource: { pricing, callerGroups: groups }, time, minutes, quantity }, dates = 1) {
+export function costs({ resource: { pricing, callerGroups: groups }, time, day, minutes, quantity }, dates = 1) {
   if (time?.loan) {
     const { fee, deposit } = time.loan;
     return { fee, deposit, total: { ...fee, amount: fee.amount + deposit.amount } };
   }
   const currency = (pricing?.perBooking ?? pricing?.perHour ?? pricing?.deposit)?.currency ?? city.currency;
   const all = (/** @type {number} */ amount) => ({ amount: amount * quantity * dates, currency });
-  const start = time?.start ?? now();
-  const fee = feeOf(pricing, { date: localDate(start), time: localTime(start), minutes, groups });
+  const [date, clock] = time ? [localDate(time.start), localTime(time.start)] : [day || localDate(now()), '00:00'];
+  const fee = feeOf(pricing, { date, time: clock, minutes, groups });
   const deposit = pricing?.deposit?.amount ?? 0;
   return { fee: all(fee), deposit: all(deposit), total: all(fee + deposit) };
 }
@@ -179,15 +179,19 @@ const holdAndConfirm = (wish, step) =>
   );
 
 /** @param {Wish} wish */
-const joinWaitingList = ({ resource, time, quantity, sign }) =>
+const joinWaitingList = wish =>
   tryAction(async () => {
+    const { resource, quantity } = wish;
+    const { start, end, people, sign, residentName } = bookingRequest(wish);
     await recordConsent();
     await requestWithRetry('POST', '/v1/waiting-list', {
       resourceId: resource.resourceId,
-      start: new Date(time.start).toISOString(),
-      end: new Date(time.end).toISOString(),
+      start,
+      end,
       quantity,
+      people,
       sign,
+      residentName,
       ...me.bodyFields,
     });
     refresh('/v1/waiting-list');
@@ -248,13 +252,14 @@ export function billOf(label, { fee, deposit, total }, dates) {
 }
 
 /**
- * The bill and the refund terms. It is empty for a free resource.
- * @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'> & {time?: Time}} wish
+ * The bill and the refund terms. It is empty for a free resource,
+ * and while the price depends on an hour that is not chosen.
+ * @param {Pick<Wish, 'resource' | 'minutes' | 'quantity'> & {time?: Time, day?: string}} wish
  * @param {number} [dates] of a weekly series
  */
 export function priceBill(wish, dates = 1) {
   const { total } = costs(wish, dates);
-  if (!total.amount) return nothing;
+  if (!total.amount || (!wish.time && wish.resource.pricing?.rates?.some(rate => rate.from))) return nothing;
   const label = `${formatDuration(wish.minutes)}${wish.quantity > 1 ? ` × ${wish.quantity}` : ''}`;
   return html`${billOf(label, { ...costs(wish), total }, dates)}<small
       >${refundTerms(wish.resource, dates > 1 ? undefined : wish.time?.start).join(' ')}</small

@@ -179,7 +179,7 @@ export default {
   notMoved: 'The time was not changed.',
   changeTime: 'Change time',
   nowItIs: time => `Current booking: ${time}`,
-  moveExtra: 'Added time',
+  moveExtra: 'Extra cost',
   moveKept: 'Not refunded for the shorter time',
   moveFee: 'New fee',
   moveNonRefundable: sum => `If you cancel later, at least ${sum} is kept.`,
@@ -190,6 +190,9 @@ export default {
   payNow: sum => `Pay ${sum}`,
   moveNotPaid:
     'The time was not changed: the payment failed or the time is no longer available. You pay nothing extra.',
+  unitsOverdue: (count, time) =>
+    `${count === 1 ? 'One is' : `${count} are`} overdue, and cannot be booked before ${time}. If none is back in time for your booking, you are notified beforehand and can cancel for free.`,
+  delayed: 'The item is not available yet. You are notified when it is, and you can cancel for free.',
   relocated: 'The facility has moved since you booked. If the new address does not suit you, cancel for free.',
   movedByKeeper: 'The keeper changed the time. If it does not suit you, change it or cancel for free.',
   changeToThis: 'Confirm new time',

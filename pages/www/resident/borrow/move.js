@@ -43,6 +43,7 @@ export function moveStatusText(booking) {
   const time = loadDraft(moveDraftKey(booking));
   if (time && isAt(booking, time)) saveDraft(moveDraftKey(booking), null);
   else if (time && booking.state === 'confirmed') return texts.moveNotPaid;
+  if (booking.delayed && !booking.visit) return texts.delayed;
   if (booking.relocated && ['requested', 'confirmed'].includes(booking.state)) return texts.relocated;
   return booking.movedByKeeper && booking.state === 'confirmed' ? texts.movedByKeeper : '';
 }

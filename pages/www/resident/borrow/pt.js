@@ -182,7 +182,7 @@ export default {
   notMoved: 'O horário não foi alterado.',
   changeTime: 'Alterar horário',
   nowItIs: time => `Horário atual: ${time}.`,
-  moveExtra: 'Tempo adicional',
+  moveExtra: 'Custo adicional',
   moveKept: 'Retido pelo tempo retirado',
   moveFee: 'Novo preço',
   moveNonRefundable: sum => `Se cancelar mais tarde, ficam retidos pelo menos ${sum}.`,
@@ -193,6 +193,9 @@ export default {
   payNow: sum => `Pagar ${sum}`,
   moveNotPaid:
     'O horário não foi alterado: o pagamento falhou ou o horário já não está disponível. Não paga mais nada.',
+  unitsOverdue: (count, time) =>
+    `${count === 1 ? 'Uma unidade está' : `${count} unidades estão`} em atraso, sem reservas antes de ${time}. Se nenhuma voltar a tempo da sua reserva, avisamos antes e pode cancelar sem custos.`,
+  delayed: 'O artigo ainda não está disponível. Avisamos quando estiver, e pode cancelar sem custos.',
   relocated: 'O espaço mudou de local depois da sua reserva. Se a nova morada não lhe convier, cancele sem custos.',
   movedByKeeper: 'O responsável alterou o horário. Se não lhe convier, altere-o ou cancele sem custos.',
   changeToThis: 'Mudar para este horário',

@@ -11,7 +11,7 @@ import { actionState, actionError } from '../shared/action.js';
 import { numberStepper } from '../shared/form.js';
 import { goTo, me } from '../shared/frame.js';
 import { cachedGet, loadErrorOf, withData } from '../shared/cache.js';
-import { dayAndSpan, timeSpan } from '../shared/time-text.js';
+import { dayAndSpan, dayAndTime, timeSpan } from '../shared/time-text.js';
 import { NO_LIMIT, aboutParts, part, placePart, withWalk } from './about.js';
 import { bookButton, costs, priceBill, refundTerms, suggestedSpans } from './book.js';
 import { pictureOf, priceText } from './listing/listing.js';
@@ -114,6 +114,14 @@ function dock(wish, selection, beforeLogin, firstStep) {
   </footer>`;
 }
 
+/** @param {Resource} tool */
+function overdueNote({ units }) {
+  const times = units.flatMap(unit => unit.bookableFrom ?? []);
+  return times[0]
+    ? html`<p class="note">${icon('clock')}<span>${texts.unitsOverdue(times.length, dayAndTime(times[0]))}</span></p>`
+    : nothing;
+}
+
 /**
  * @param {Resource} resource
  * @param {Facility} facility
@@ -124,7 +132,7 @@ function bookingForm(resource, facility) {
   const most = maxCount(resource);
   const count = Math.max(1, Math.min(most, selection.count));
   const [people, quantity] = resource.kind === 'items' ? [1, count] : [count, 1];
-  const { view, isLoading, time, choice } = (resource.rules.loanDays ? dayPicker : timePicker)({
+  const { view, isLoading, time, choice, day } = (resource.rules.loanDays ? dayPicker : timePicker)({
     resource,
     facility,
     selection,
@@ -141,7 +149,7 @@ function bookingForm(resource, facility) {
     visit: home?.request,
     minutes: choice?.minutes ?? defaultDuration(resource.rules),
   };
-  const bill = priceBill({ ...wish, time }, time && datesOf({ ...wish, time }));
+  const bill = priceBill({ ...wish, time, day }, time && datesOf({ ...wish, time }));
   const below = () =>
     html`${home?.view ?? nothing}${
       most > 1 && most < NO_LIMIT
@@ -158,7 +166,7 @@ function bookingForm(resource, facility) {
   return {
     content: html`${heading(resource, facility)}${
       resource.rules.groups?.length ? membership(loaded => loaded.membershipCard(resource)) : nothing
-    }${view}${settledId === resource.resourceId ? below() : nothing}`,
+    }${overdueNote(resource)}${view}${settledId === resource.resourceId ? below() : nothing}`,
     // A visit has no waiting list.
     footer:
       time && isReady && (time.isFree || !isVisit)

@@ -174,7 +174,7 @@ function fineControls(query, day, time, minutes, choose) {
 
 /**
  * @param {PickerOptions} options
- * @returns {{view: import('../../shared/render.js').Template, isLoading: boolean, time?: Time, choice?: Selection}}
+ * @returns {{view: import('../../shared/render.js').Template, isLoading: boolean, time?: Time, choice?: Selection, day?: string}}
  *   `choice` is the selection that `time` comes from. For a tool it is the earliest free time until the resident
  *   chooses another, if that time can be cancelled for free
  */
@@ -237,6 +237,7 @@ export function timePicker({ resource, facility, selection, quantity, moving }) 
   return {
     isLoading: false,
     time,
+    day,
     choice: chosen && { day, count: selection.count, ...chosen },
     view: section(
       html`<fieldset>

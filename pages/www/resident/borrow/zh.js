@@ -180,7 +180,7 @@ export default {
   notMoved: '时间未更改。',
   changeTime: '修改时间',
   nowItIs: (/** @type {string} */ time) => `当前预约：${time}`,
-  moveExtra: '增加的时间',
+  moveExtra: '需补差价',
   moveKept: '缩短部分不退款',
   moveFee: '改后费用',
   moveNonRefundable: (/** @type {string} */ sum) => `之后再取消，至少扣 ${sum}。`,
@@ -190,6 +190,9 @@ export default {
   changeUnpaid: (/** @type {string} */ time) => `改到 ${time} 的差价还没有支付。`,
   payNow: (/** @type {string} */ sum) => `去支付 ${sum}`,
   moveNotPaid: '时间没有改：付款未成功，或该时间已不可用。不会多收费。',
+  unitsOverdue: (/** @type {number} */ count, /** @type {string} */ time) =>
+    `有 ${count} 件逾期未还，${time} 之前不能预约。如果届时仍无工具可借，会提前通知您，并且可以免费取消。`,
+  delayed: '物品暂时无法借出。可以借出时会通知您，您也可以免费取消。',
   relocated: '场所在您预约后搬迁了。如果新地址不方便，可以免费取消。',
   movedByKeeper: '管理员改了时间。如果不合适，可以再改，或免费取消。',
   changeToThis: '确认修改',

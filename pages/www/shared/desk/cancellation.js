@@ -19,6 +19,10 @@ export async function askToCancel(title, bookingIds, cancel) {
   // Without the checkouts, only the provider's name is missing.
   const checkouts =
     paidOnline && (await requestJson('GET', `/v1/bookings/${paidOnline.bookingId}/checkouts`).catch(() => undefined));
+  // A room is its own unit.
+  const hasRoom = bookings.some(({ lines }) =>
+    lines.some(line => line.units.some(unit => unit.unitId === line.resourceId)),
+  );
   const hasCash = bookings.flatMap(paymentsToReturn).some(payment => payment.method === 'cash');
   openFormDialog({
     title,
@@ -29,6 +33,7 @@ export async function askToCancel(title, bookingIds, cancel) {
       {
         name: 'reason',
         label: texts.note,
+        hint: hasRoom ? texts.roomStaysBlocked : undefined,
         kind: 'choice',
         options: [['', ''], ...Object.entries(historyTexts.cancellationReasons)],
       },

@@ -56,6 +56,7 @@ export default {
   finish: 'Record the return',
   finishMeans: 'Everything is back in good condition.',
   cancel: 'Cancel booking',
+  roomStaysBlocked: 'If a room cannot be used, is needed otherwise or has no staff, its time is blocked for everyone.',
   cancelMeans: 'The resident pays nothing, and is notified.',
   cashIsListed: 'The cash is listed under Income until it is recorded as paid.',
   cancelNow: 'Yes, cancel it',

@@ -58,6 +58,8 @@ export default {
   finish: 'Registar a devolução',
   finishMeans: 'Tudo foi devolvido em bom estado.',
   cancel: 'Cancelar a reserva',
+  roomStaysBlocked:
+    'Se a sala não puder ser usada, for necessária para outro fim ou não tiver pessoal, o horário fica bloqueado para todos.',
   cancelMeans: 'O morador não paga nada e é notificado.',
   cashIsListed: 'O valor em dinheiro fica em Receitas até ser registado como pago.',
   cancelNow: 'Sim, cancelar',

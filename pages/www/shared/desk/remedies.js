@@ -194,7 +194,7 @@ function unitRemedies(desk, isContinued) {
   const units = resources.flatMap(resource => resource.units);
   const out = units.filter(unit => claimed.get(unit.unitId));
   const back = units.filter(unit => claimed.get(unit.unitId) === false);
-  const spare = units.filter(unit => !claimed.get(unit.unitId) && !unit.retired && unit.condition !== 'damaged');
+  const spare = units.filter(unit => !claimed.get(unit.unitId) && unit.status === 'on_shelf');
   const isCompleted = state === 'completed';
   const end = Date.parse(booking.end);
   const kinds = historyOf(booking.bookingId).value?.items.map(each => each.kind) ?? [];

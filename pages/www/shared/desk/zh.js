@@ -54,6 +54,7 @@ export default {
   finish: '登记归还或结束',
   finishMeans: '物品已全部完好归还。',
   cancel: '取消预约',
+  roomStaysBlocked: '因场地无法使用、另有安排或无人值守而取消时，这个时段对所有人停用。',
   cancelMeans: '居民无需付款，并会收到通知。',
   cashIsListed: '待退的现金列在“收入”中，直到登记为已退。',
   cancelNow: '确认取消',

@@ -7,7 +7,11 @@ export default {
   already_rated: 'This order is already rated. Edit the rating to change it.',
   application_closed: 'This application has already been decided.',
   application_exists: 'You already have an open application of this kind.',
+  borrower_exists:
+    'This person may be registered already. Choose their record, or confirm that this is another person.',
   borrower_has_loans: 'This borrower has not returned everything yet.',
+  borrower_is_owed_cash:
+    'You still hold cash of this borrower. Cancel their paid bookings, and pay back deposits and refunds first.',
   borrower_linked: 'This record is linked to a resident’s account.',
   borrower_required: 'Choose a borrower, or enter a name.',
   borrower_unknown: 'This borrower’s record has changed. Choose the borrower again.',
@@ -384,6 +388,7 @@ export default {
   refund_too_large: 'That is more than can be refunded.',
   report_too_late: 'Reports close after two days. Please call us.',
   resident_forgotten: 'This resident’s data has been deleted.',
+  reserved_already: 'The borrower has already reserved this tool.',
   resident_not_yours: 'You can only book for yourself.',
   resident_required: 'Choose a resident.',
   resident_unknown: 'Resident not found.',

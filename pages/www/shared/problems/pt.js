@@ -9,7 +9,10 @@ export default {
   already_rated: 'Esta encomenda já foi avaliada. Edite a avaliação para a alterar.',
   application_closed: 'Esta candidatura já foi decidida.',
   application_exists: 'Já tem uma candidatura deste tipo em aberto.',
+  borrower_exists: 'Esta pessoa pode já estar registada. Escolha o registo ou confirme que é outra pessoa.',
   borrower_has_loans: 'Este utente ainda não devolveu tudo.',
+  borrower_is_owed_cash:
+    'Ainda tem dinheiro desta pessoa. Cancele as reservas pagas e devolva primeiro as cauções e os reembolsos.',
   borrower_linked: 'Este registo está associado à conta de um morador.',
   borrower_required: 'Escolha um utente ou escreva um nome.',
   borrower_unknown: 'O registo deste utente mudou. Escolha-o de novo.',
@@ -386,6 +389,7 @@ export default {
   refund_too_large: 'O valor excede o que pode ser reembolsado.',
   report_too_late: 'Já passaram mais de dois dias. Ligue-nos.',
   resident_forgotten: 'Os dados deste morador foram apagados.',
+  reserved_already: 'Esta pessoa já reservou esta ferramenta.',
   resident_not_yours: 'Só pode reservar para si.',
   resident_required: 'Escolha para quem é.',
   resident_unknown: 'Este morador não existe.',

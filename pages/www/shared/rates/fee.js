@@ -28,10 +28,11 @@ export function feeOf(pricing, { date, time, minutes, groups = [] }) {
   for (let at = minuteOf(time); at < end;) {
     const minute = at % DAY;
     const midnight = at - minute;
-    const weekday = WEEKDAYS[(firstWeekday + midnight / DAY) % 7] ?? '';
+    const weekdayOf = (/** @type {number} */ daysAgo) => WEEKDAYS[(firstWeekday + midnight / DAY - daysAgo) % 7] ?? '';
+    // Hours that pass midnight belong to the day on which they begin.
     const rate = rates.find(
       ({ days, from, to }) =>
-        (!days?.length || days.includes(weekday)) &&
+        (!days?.length || days.includes(weekdayOf(to <= from && minute < to ? 1 : 0))) &&
         (from < to ? minute >= from && minute < to : minute >= from || minute < to),
     );
     const change = Math.min(DAY, ...rates.flatMap(({ from, to }) => [from, to]).filter(each => each > minute));

@@ -3,20 +3,22 @@ import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { formatDay, localDate } from '../../shared/i18n.js';
 import { html, nothing } from '../../shared/render.js';
-import { editProfile, storeState } from '../store-state.js';
+import { editProfile } from '../profile-edit.js';
+import { storeState } from '../store-state.js';
 import { slotsOf, timesOf } from './slots.js';
 import { texts } from './texts.js';
 
 /**
+ * @param {import('../../types.js').Store | null} seen the profile from which the edit began
  * @param {import('../../types.js').Hours} hours
  * @param {() => void} onSaved
  */
-export async function saveHours(hours, onSaved) {
+export async function saveHours(seen, hours, onSaved) {
   /** @type {{items: import('./slots.js').ComingOrder[]}} */
   const { items } = await requestJson('POST', `/v1/stores/${storeState.id}/hours-checks`, { body: { hours } });
   const slots = slotsOf(items);
   const save = async () => {
-    await editProfile({ hours }, items.length);
+    await editProfile(seen, { hours }, items.length);
     // The service settles single orders by itself.
     for (const [{ roundId }] of slots) if (roundId) await requestWithRetry('POST', `/v1/rounds/${roundId}/cancel`);
     onSaved();

@@ -1,20 +1,23 @@
 /// Two pages of the store's settings: order handling, and licences with services and the delivery area.
 import { dialogView } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { editProfile, mustDecideFirst, proposeLicences, storeState } from '../store-state.js';
+import { editProfile, proposeLicences } from '../profile-edit.js';
+import { mustDecideFirst, storeState } from '../store-state.js';
 import { termsCards } from './cards.js';
 import { handlingCard } from './handling.js';
 import { texts } from './texts.js';
 
 /** @param {(editor: import('./cards.js').Editor) => unknown[]} columns */
 function editorPage(columns) {
-  if (!storeState.profile) return nothing;
+  const store = storeState.profile;
+  if (!store) return nothing;
   const isLocked = mustDecideFirst();
+  /** @type {import('./cards.js').Editor} */
   const editor = {
-    store: storeState.profile,
+    store,
     isLocked,
-    edit: editProfile,
-    propose: storeState.isOperator ? undefined : proposeLicences,
+    edit: change => editProfile(store, change),
+    propose: storeState.isOperator ? undefined : licences => proposeLicences(store, licences),
   };
   return html`<main class="split">
       ${

@@ -51,6 +51,12 @@ final class FakeFacility {
         return api;
     }
 
+    /// Returns the drill's label, with the fields that say that Ana has it until this many hours into [#DAY].
+    static String lentUntil(double hours) {
+        return "'D-01', 'status': 'out', 'holder': {'bookingId': 'drill-b', 'residentName': 'Ana', 'due': '%s'}"
+                .formatted(at(hours));
+    }
+
     static String yuan(long fen) {
         return "{'amount': %d, 'currency': 'CNY'}".formatted(fen);
     }

@@ -130,6 +130,97 @@ class LendingPageTest extends PageTest {
     }
 
     @Test
+    void aLentToolIsOutWhicheverDayIsShown() {
+        api.lists("/v1/facilities/f/resources", FakeFacility.DRILL.replace("'D-01'", FakeFacility.lentUntil(17)));
+        api.stub("GET /v1/bookings/drill-b", ON_LOAN);
+        Page page = open("/keeper/#/day/" + FakeFacility.DAY.plusDays(1), 390);
+
+        page.locator(".find input").fill("electric");
+        assertThat(page.locator("[aria-labelledby=away]")).containsText("Ana · due");
+        assertThat(page.locator("[aria-labelledby=shelf]")).hasCount(0);
+        assertThat(page.getByText("No results")).hasCount(0);
+        check(page, "not-on-shelf");
+        scan(page, "D-01");
+
+        assertThat(page.getByText("Report damage or loss")).isVisible();
+    }
+
+    @Test
+    void aTypedMemberNumberLendsToItsRecord() {
+        api.lists(BORROWERS, LIN);
+        Page page = open("/keeper/", 1024);
+        scan(page, "D-01");
+
+        page.getByLabel("Name or member number").fill("0042");
+        page.locator(".loan .big").click();
+
+        assertThat(api.received(LEND).path("residentId").asString()).isEqualTo("lin");
+    }
+
+    @Test
+    void aNamesakeIsAddedOnlyOnPurpose() {
+        api.lists(BORROWERS, LIN);
+        Page page = open("/keeper/", 390);
+        scan(page, "D-01");
+        page.getByLabel("Name or member number").fill("Lin Wei");
+
+        page.getByLabel("This is another person").check();
+        check(page, "namesake");
+        page.locator(".loan .big").click();
+
+        assertThat(api.received(LEND).path("newBorrower").asBoolean()).isTrue();
+    }
+
+    @Test
+    void theBorrowersReservationIsHandedOutWithTheScannedUnit() {
+        String reserved = FakeFacility.booking("drill", "confirmed", 9, 185, "");
+        api.lists(BORROWERS, LIN);
+        api.stub("POST /v1/bookings/drill-b/hand-out", ON_LOAN);
+        Page page = open("/keeper/", 390);
+        scan(page, "D-02");
+        page.getByLabel("Name or member number").fill("0042");
+        assertThat(page.locator(".loan .big")).isEnabled();
+
+        previews(
+                0,
+                "{'unitId': 'v', 'warnings': [], 'refusal': 'reserved_already', 'reservation': %s}"
+                        .formatted(reserved));
+        page.locator(".loan .big").click();
+        assertThat(page.locator(".loan")).containsText("already reserved this tool");
+        check(page, "reserved");
+        press(page, "Hand out the reservation");
+        page.locator("dialog .big").click();
+
+        assertThat(api.received("POST /v1/bookings/drill-b/hand-out")).isEqualTo(json("{'units': ['v']}"));
+        assertThat(platform.requests).noneMatch(request -> request.startsWith(LEND));
+    }
+
+    @Test
+    void aNewRateKeepsADepositThatWasSavedWhileItsFormWasOpen() {
+        api.stub("GET " + BORROWERS, "{'items': [], 'groups': ['inducted']}");
+        api.stub("PUT /v1/resources/drill", DRILL);
+        Page page = open("/keeper/#/things/drill", 1024);
+        assertThat(page.locator("[name='group inducted']")).isAttached();
+        press(page, "Add a rate");
+        assertThat(page.locator("dialog [name=group]")).containsText("inducted");
+
+        api.stub(
+                "GET /v1/resources/drill",
+                DRILL.replace("'rules'", "'pricing': {'deposit': %s}, 'rules'".formatted(yuan(2000))));
+        page.locator("dialog [name=amount]").fill("3");
+        page.locator("dialog .big").click();
+
+        assertThat(api.received("PUT /v1/resources/drill")
+                        .at("/pricing/deposit/amount")
+                        .asInt())
+                .isEqualTo(2000);
+        assertThat(api.received("PUT /v1/resources/drill")
+                        .at("/pricing/rates/0/perDay/amount")
+                        .asInt())
+                .isEqualTo(300);
+    }
+
+    @Test
     void recordsALoanThatBeganEarlier() {
         Page page = open("/keeper/", 390);
         scan(page, "D-01");

@@ -48,16 +48,18 @@ class ToolLibraryPageTest extends PageTest {
                  'features': [], 'blackouts': [], 'photoNames': ['IMG%%2520%1$s.jpg'],
                  'rules': {'stepMinutes': 15, 'minMinutes': 60, 'maxMinutes': 2880, 'loanDays': 7, 'renewals': 1},
                  'units': [{'unitId': 'a%1$s', 'resourceId': 't%1$s', 'code': 'A%1$s', 'condition': 'good'},
-                           {'unitId': 'b%1$s', 'resourceId': 't%1$s', 'code': 'B%1$s', 'condition': '%s'}]}
+                           {'unitId': 'b%1$s', 'resourceId': 't%1$s', 'code': 'B%1$s', 'status': '%s'}]}
                 """.formatted(
-                number, NAMES.get(number % 4), CATEGORIES.get(number % 4), number % 400 == 1 ? "damaged" : "good");
+                number, NAMES.get(number % 4), CATEGORIES.get(number % 4), number % 400 == 1 ? "damaged" : "on_shelf");
     }
 
     private void stock(int tools) {
         api.lists(
                 "/v1/facilities/f/resources",
                 Stream.concat(
-                                Stream.of(FakeFacility.KITCHEN, FakeFacility.DRILL),
+                                Stream.of(
+                                        FakeFacility.KITCHEN,
+                                        FakeFacility.DRILL.replace("'D-01'", FakeFacility.lentUntil(60))),
                                 IntStream.range(1, tools).mapToObj(ToolLibraryPageTest::tool))
                         .toArray(String[]::new));
         String loan = FakeFacility.booking("drill", "in_use", -60, 60, "").replace("'u'}", "'u', 'out': true}");
@@ -96,8 +98,8 @@ class ToolLibraryPageTest extends PageTest {
 
     @Test
     void theWeekFoldsTheRowsOfManyLoans() {
-        stock(200);
-        String loans = IntStream.rangeClosed(1, 141)
+        stock(600);
+        String loans = IntStream.rangeClosed(1, 500)
                 .mapToObj(ToolLibraryPageTest::runningLoan)
                 .collect(Collectors.joining(","));
         platform.handlers.put(
@@ -107,9 +109,11 @@ class ToolLibraryPageTest extends PageTest {
 
         assertThat(page.locator(".rota th[scope=row]")).hasCount(11);
         screenshot(page, "library-week", true);
-        press(page, "131 more");
+        press(page, "30 more");
+        assertThat(page.locator(".rota th[scope=row]")).hasCount(41);
+        page.getByLabel("Tool, label or borrower").fill("499");
 
-        assertThat(page.locator(".rota th[scope=row]")).hasCount(142);
+        assertThat(page.locator(".rota th[scope=row]")).hasCount(2);
     }
 
     @Test
