@@ -253,7 +253,7 @@ export default {
   conditionOf: (/** @type {string} */ code) => `${code} 的状况`,
   takeAwayOne: (/** @type {string} */ code) => `停用 ${code}`,
   due: (/** @type {string} */ day) => `${day}到期`,
-  isLost: '已丢失',
+  isLost: '已遗失',
   noUnitYet: '目前没有可借给这条预约的工具',
   takenAway: '已停用',
   bringBack: '恢复使用',

@@ -3,7 +3,7 @@ export default {
   cancelled: (/** @type {string} */ booking) => `已取消：${booking}`,
   moved: (/** @type {string} */ booking) => `时间已改为：${booking}`,
   delayed: (/** @type {string} */ booking) => `暂无工具可借：${booking}`,
-  delayedWhy: '工具逾期未还、已损坏或已丢失。居民已收到通知，可以免费取消。',
+  delayedWhy: '工具逾期未还、已损坏或已遗失。居民已收到通知，可以免费取消。',
   corrected: (/** @type {string} */ booking) => `已更正：${booking}`,
   refunded: (/** @type {string} */ booking) => `已退款或减免：${booking}`,
   reasons: {
