@@ -208,7 +208,7 @@ public class Borrowers {
     public List<String> groups(UUID facilityId) {
         return jdbc.sql("""
                         select distinct unnest(groups) collate pg_c_utf8 as name from member
-                        where facility_id = :facilityId order by name
+                        where facility_id = :facilityId order by 1
                         """)
                 .param("facilityId", facilityId)
                 .query(Row.to(row -> row.text("name")))
