@@ -242,7 +242,7 @@ class LendingImportsIT extends AtTheToolShed {
 
         @Override
         public String line(int number) {
-            return "D-%1$d,Person %1$d,%2$s".formatted(number, day(3));
+            return "D-%1$s,Person %1$s,%2$s".formatted(number, day(3));
         }
 
         @Override
@@ -297,7 +297,7 @@ class LendingImportsIT extends AtTheToolShed {
 
         @Override
         public String line(int number) {
-            return "Person %1$d,13800009%1$d,".formatted(number);
+            return "Person %1$s,13800009%1$s,".formatted(number);
         }
 
         @Override

@@ -138,7 +138,7 @@ class CourierImportsIT extends Journey {
 
         @Override
         public String line(int number) {
-            return "Rider %1$d,13800007%1$d,bicycle".formatted(number);
+            return "Rider " + number + ",13800007" + number + ",bicycle";
         }
 
         @Override

@@ -414,7 +414,7 @@ class ProgrammeMembersIT extends ProgrammeJourney {
 
         @Override
         public String line(int number) {
-            return "Person %1$d,7-%1$d,4".formatted(number);
+            return "Person " + number + ",7-" + number + ",4";
         }
 
         @Override

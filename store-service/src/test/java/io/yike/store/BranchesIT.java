@@ -338,7 +338,7 @@ class BranchesIT {
 
         @Override
         public String line(int number) {
-            return "%1$d,Branch %1$d,Quay %1$d,31.23,121.47,24h,2500".formatted(number);
+            return "%1$s,Branch %1$s,Quay %1$s,31.23,121.47,24h,2500".formatted(number);
         }
 
         @Override

@@ -100,6 +100,6 @@ class VacateUnit {
         claims.change(allocated.stream()
                 .filter(claim -> !claim.equals(previousClaimsById.get(claim.id())))
                 .toList());
-        return unmovedBookingIds;
+        return Set.copyOf(unmovedBookingIds);
     }
 }

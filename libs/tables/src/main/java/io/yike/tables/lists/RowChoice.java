@@ -45,7 +45,7 @@ final class RowChoice {
         Map<String, Integer> counts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         try (ListRows rows = file.readAgain()) {
             for (TableRow row = rows.next(); row != null && counts.size() <= MAX_VALUES + 1; row = rows.next()) {
-                if (counts.merge(valueOf(row), 1, Integer::sum) <= EXAMPLE_ROWS) {
+                if (Objects.requireNonNull(counts.merge(valueOf(row), 1, Integer::sum)) <= EXAMPLE_ROWS) {
                     examples.add(row.held());
                 }
             }

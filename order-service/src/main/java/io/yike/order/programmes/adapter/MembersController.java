@@ -7,14 +7,12 @@ import io.yike.contracts.order.model.MemberImportJson;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.contracts.order.model.ProgrammeMemberJson;
 import io.yike.contracts.order.model.ProgrammeMemberPageJson;
-import io.yike.facts.CityFacts;
 import io.yike.kit.http.OmittedFields;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.programmes.EditMembers;
@@ -42,8 +40,6 @@ class MembersController implements ProgrammeMembersApi {
     private final ImportMembers importMembers;
     private final ResidentAccounts accounts;
     private final Idempotency idempotency;
-    private final CurrentCaller currentCaller;
-    private final CityFacts city;
     private final String currency;
 
     MembersController(
@@ -53,8 +49,6 @@ class MembersController implements ProgrammeMembersApi {
             ImportMembers importMembers,
             ResidentAccounts accounts,
             Idempotency idempotency,
-            CurrentCaller currentCaller,
-            CityFacts city,
             OrderSettings settings) {
         this.access = access;
         this.members = members;
@@ -62,8 +56,6 @@ class MembersController implements ProgrammeMembersApi {
         this.importMembers = importMembers;
         this.accounts = accounts;
         this.idempotency = idempotency;
-        this.currentCaller = currentCaller;
-        this.city = city;
         this.currency = settings.currency();
     }
 
