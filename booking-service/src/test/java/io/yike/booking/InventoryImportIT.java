@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
@@ -230,9 +231,10 @@ class InventoryImportIT {
         assertThat(counts(upload("rooms?pricePer=hour", file))).isEqualTo("0 added, 0 changed, 2 unchanged");
     }
 
-    @Test
-    void importsNoRoomForFreeBecauseItsPriceIsUnreadable() {
-        String file = "Room,Capacity,Price\nLoft,8,ca. 20 or 30\n";
+    @ParameterizedTest
+    @ValueSource(strings = {"ca. 20 or 30", "#DIV/0!", "#REF!", "#N/A"})
+    void importsNoRoomForFreeBecauseItsPriceIsUnreadable(String price) {
+        String file = "Room,Capacity,Price\nLoft,8," + price + "\n";
 
         assertThat(upload("rooms", file).text("/fields/0/field")).isEqualTo("pricePer");
         assertThat(reasons(upload("rooms?pricePer=hour&trial=true", file))).containsExactly("price_invalid");

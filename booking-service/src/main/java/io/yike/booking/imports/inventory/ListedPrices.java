@@ -48,9 +48,9 @@ final class ListedPrices {
         String field = file.table().heading().has("price") ? "price" : "weekendPrice";
         List<Example> examples = ListFile.examples(
                 file.rows().stream()
-                        .filter(row ->
-                                ABOVE_ZERO.matcher(ListFile.cell(row, field)).find()),
-                row -> ListFile.cell(row, field));
+                        .filter(row -> ListFile.hasFailed(row, field)
+                                || ABOVE_ZERO.matcher(ListFile.cell(row, field)).find()),
+                row -> row.fields().getOrDefault(field, ""));
         if (examples.isEmpty()) {
             return new ListedPrices(file, city, "none");
         }
@@ -65,11 +65,12 @@ final class ListedPrices {
         return per.equals("none") ? List.of("deposit") : List.of("price", "weekendPrice", "deposit");
     }
 
-    /// Whether a cell that would be charged has a number that is no amount in the city's currency.
+    /// Whether a cell that would be charged has a failed formula, or a number that is no amount in the city's currency.
     boolean isUnreadable(TableRow row) {
         return chargedFields().stream()
-                .anyMatch(field -> amount(row, field).isEmpty()
-                        && ListFile.cell(row, field).chars().anyMatch(Character::isDigit));
+                .anyMatch(field -> ListFile.hasFailed(row, field)
+                        || (amount(row, field).isEmpty()
+                                && ListFile.cell(row, field).chars().anyMatch(Character::isDigit)));
     }
 
     /// Whether the row has a weekend price, although only prices per hour or day can differ by weekday.

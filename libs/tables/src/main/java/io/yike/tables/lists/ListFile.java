@@ -161,6 +161,12 @@ public final class ListFile implements Closeable {
         return cell.equals("-") || Cells.isPlaceholder(cell) ? "" : cell;
     }
 
+    /// Whether a field's cell shows the error of a formula, such as `#DIV/0!`.
+    public static boolean hasFailed(TableRow row, String field) {
+        String cell = row.fields().getOrDefault(field, "");
+        return cell.startsWith("#") && Cells.isPlaceholder(cell);
+    }
+
     /// Returns the first of these rows with different names, each with its name and a value.
     public static List<Example> examples(Stream<TableRow> rows, Function<TableRow, String> value) {
         Set<String> names = new HashSet<>();
