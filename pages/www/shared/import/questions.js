@@ -24,6 +24,9 @@ await loadStyles(new URL('questions.css', import.meta.url));
 /** The parameters that choose a part of the file. Each part may have its own columns. */
 const FILE_PARTS = ['sheet', 'branch'];
 
+/** Its answer may have been about a count that was too old, so it is repeated only for a file that asks for it. */
+const STOCK = 'uncounted';
+
 /** The answers to these are about one file's rows, and may be wrong for the next file. */
 const ASKED_EACH_TIME = ['rows', 'existing', 'knownNumber', 'newPhone', 'partial', 'datum', 'coordinates'];
 
@@ -96,7 +99,7 @@ export class Questions {
       (known ?? [])
         .filter(question => question.answer && !(question.parameter in given))
         .filter(({ parameter }) => !ASKED_EACH_TIME.includes(parameter))
-        .filter(question => !this.choosesCells(question) || isOffered(question))
+        .filter(question => isOffered(question) || !(this.choosesCells(question) || question.parameter === STOCK))
         .map(({ parameter, answer = '' }) => [parameter, answer]),
     );
   }
