@@ -53,6 +53,26 @@ class ChainCatalogueIT {
     }
 
     @Test
+    void neitherTheCatalogueNorTheBranchsFileUndoesACorrection() {
+        UUID store = branch("001");
+        String own = "/v1/stores/" + store;
+        String catalogue = "branch,sku,name,price,onHand\n001,milk,Whole milk,12.50,5\n";
+        String till = "sku,name,price,onHand\nmilk,MILK WHL,12.50,5\n";
+        importFile("", catalogue);
+        city.pos(store).post(own + "/imports", till, "text/csv");
+        city.pos(store)
+                .put(
+                        own + "/items/milk",
+                        Map.of("name", "Farm milk", "price", Map.of("amount", 1250, "currency", "CNY")));
+
+        importFile("", catalogue);
+        assertThat(city.pos(store).post(own + "/imports", till, "text/csv").status())
+                .isEqualTo(201);
+
+        assertThat(shelf(store)).containsExactly("milk Farm milk 1250 5");
+    }
+
+    @Test
     void aBranchsRowOverridesTheCommonOneInAnyOrder() {
         UUID first = branch("001");
         UUID second = branch("002");
@@ -411,7 +431,7 @@ class ChainCatalogueIT {
 
         @Override
         public String line(int number) {
-            return "s%1$d,Sauce %1$d,2.50".formatted(number);
+            return "s%1$s,Sauce %1$s,2.50".formatted(number);
         }
 
         @Override

@@ -104,6 +104,43 @@ class ImportDefaultsIT {
     }
 
     @Test
+    void anItemThatIsKeptTakesNothingFromOtherGoodsWithItsNumber() {
+        Map<String, Object> oil = Map.of("name", "Olive oil", "price", Map.of("amount", 6000, "currency", "CNY"));
+        city.pos(store).put("/v1/stores/" + store + "/items/X1", oil);
+        String rows = "sku,name,price,onHand/X1,Chewing gum,2.00,50/X2,Bread,3.00,4";
+
+        assertThat(upload("?existing=keep", rows).text("/errors/0/code")).isEqualTo("other_goods");
+        assertThat(shelf()).containsExactly("X1 Olive oil 6000 true", "X2 Bread 300 true");
+
+        upload("?existing=replace", rows);
+        assertThat(shelf()).containsExactly("X1 Chewing gum 200 true", "X2 Bread 300 true");
+    }
+
+    @Test
+    void theSameFileLiftsNoLicenceThatTheStoreHasSet() {
+        String rows = "sku,name,price,onHand,licence/k,Kvass,5.50,10,";
+        upload("", rows);
+        edit("k", Map.of("licence", "alcohol"));
+
+        assertThat(upload("", rows).text("/accepted")).isEqualTo("1");
+
+        assertThat(city.item(store, "k").path("licence").asString()).isEqualTo("alcohol");
+    }
+
+    @Test
+    void anOldExportUndoesNothingInTheColumnsThatNoFileHad() {
+        upload("", "sku,name,price,onHand/tea,Tea,3.50,5");
+        String path = "/v1/stores/" + store;
+        String export = city.pos(store).get(path + "/items-export").body();
+        edit("tea", Map.of("onSale", false));
+
+        assertThat(city.pos(store).post(path + "/imports", export, "text/csv").text("/accepted"))
+                .isEqualTo("1");
+
+        assertThat(shelf()).containsExactly("tea Tea 350 false");
+    }
+
+    @Test
     void aRenamedItemIsNotTakenForOtherGoodsWhenItsPriceDoubles() {
         upload("", "sku,name,price,onHand/tea,Tea,3.50,5");
         edit("tea", Map.of("name", "龙井"));
@@ -136,7 +173,7 @@ class ImportDefaultsIT {
 
         @Override
         public String line(int number) {
-            return "s%1$d,Sauce %1$d,2.50,Pantry,true".formatted(number);
+            return "s%1$s,Sauce %1$s,2.50,Pantry,true".formatted(number);
         }
 
         @Override

@@ -446,7 +446,11 @@ class ItemFilesIT {
                                 "hash",
                                 new ImportReview(false, Set.of(), Map.of(), Set.of()),
                                 new ImportMode(
-                                        Author.PERSON, StockSource.SHELF, false, new FileQuestions(Map.of(), false)))))
+                                        Author.PERSON,
+                                        StockSource.SHELF,
+                                        false,
+                                        false,
+                                        new FileQuestions(Map.of(), false)))))
                 .isEmpty();
         assertThat(price("milk")).isEqualTo(200);
     }

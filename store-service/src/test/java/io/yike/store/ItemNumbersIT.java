@@ -14,6 +14,7 @@ import io.yike.store.inventory.Items;
 import io.yike.store.inventory.SetSpecialPrice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -79,6 +80,16 @@ class ItemNumbersIT {
 
         importRows(numbered("调味料乙,7.00", "花生油5L,119.00"));
         assertThat(shelf()).containsExactlyInAnyOrder("吐司面包 400", "调味料甲 600", "调味料乙 700", "花生油5L 11900");
+    }
+
+    @Test
+    void aCorrectedNameFollowsItsShiftedRowToo() {
+        importRows(numbered("Aple juce,5.50", "Bread,8.00", "Milk,12.50"));
+        pos.put(path + "/items/1", Map.of("name", "Apple juice", "price", Map.of("amount", 550, "currency", "CNY")));
+
+        importRows(numbered("Tea,3.00", "Aple juce,6.50", "Bread,8.00", "Milk,12.50"));
+
+        assertThat(shelf()).containsExactlyInAnyOrder("Tea 300", "Apple juice 650", "Bread 800", "Milk 1250");
     }
 
     @Test

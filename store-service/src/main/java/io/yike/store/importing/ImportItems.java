@@ -198,14 +198,20 @@ public class ImportItems {
     }
 
     private KeptCorrections correctionsOf(UUID storeId, ImportMode mode) {
-        return new KeptCorrections(lists.earlier(KeptCorrections.listOf(storeId), mode.questions()));
+        return new KeptCorrections(
+                lists.earlier(KeptCorrections.listOf(storeId), mode.questions()), mode.isCatalogue());
     }
 
     /// Reads the next lines, which take the place of the last batch in `memory`.
     private List<Line> readBatch(ImportLines lines, ImportMode mode, MemoryBudget.Holding memory) throws IOException {
         memory.release();
         List<Line> batch = new ArrayList<>();
-        while (batch.size() < settings.importBatch() && lines.next() instanceof Line line) {
+        while (batch.size() < settings.importBatch()) {
+            Line line = lines.next();
+            if (line == null) {
+                break;
+            }
+
             memory.add(LINE_BYTES + TableRow.heapBytes(cells(line)));
             batch.add(mode.apply(line));
         }

@@ -9,7 +9,8 @@ import io.yike.tables.lists.FileQuestions;
 /// @param source where its stock figures come from
 /// @param dropsAbsent whether the items that it no longer lists are taken off sale
 /// @param questions those that arise when the lines are compared with the stored items
-public record ImportMode(Author author, StockSource source, boolean dropsAbsent, FileQuestions questions) {
+public record ImportMode(
+        Author author, StockSource source, boolean dropsAbsent, boolean isCatalogue, FileQuestions questions) {
 
     /// Returns the text that tells two requests apart. An omitted source gives the same text as `shelf`, as in
     /// release 0.8.0, so that a retry across the upgrade matches.

@@ -2,7 +2,9 @@ package io.yike.store.importing;
 
 import io.yike.store.inventory.ItemDecision;
 import io.yike.store.inventory.ItemSetting;
+import io.yike.store.inventory.domain.DescriptionUpdate.Stated;
 import io.yike.store.inventory.domain.Item;
+import io.yike.store.inventory.domain.LicenceMark;
 import io.yike.store.inventory.domain.Presentation;
 import io.yike.store.inventory.domain.Provenance;
 import io.yike.tables.lists.EarlierImports;
@@ -53,6 +55,14 @@ final class KeptCorrections {
                     "cold",
                     row -> row.statement().cold(),
                     item -> item.description().cold()),
+            new Field(
+                    "licence",
+                    row -> stated(row.statement().licence()),
+                    item -> item.description().licence()),
+            new Field(
+                    "capability",
+                    row -> stated(row.statement().capability()),
+                    item -> item.description().capability()),
             text("secondName", Presentation::secondName),
             text("keywords", Presentation::keywords),
             text("details", Presentation::details),
@@ -60,11 +70,16 @@ final class KeptCorrections {
 
     private final EarlierImports earlier;
 
+    /// Precedes the fields' names. A branch's own file and its chain's catalogue may always differ, and neither says
+    /// something new by that.
+    private final String prefix;
+
     /// What the rows of the current batch say, by their SKU. Of several rows, the last counts.
     private final Map<String, Map<String, String>> listedBySku = new HashMap<>();
 
-    KeptCorrections(EarlierImports earlier) {
+    KeptCorrections(EarlierImports earlier, boolean isCatalogue) {
         this.earlier = earlier;
+        this.prefix = isCatalogue ? "catalogue " : "";
     }
 
     /// Returns the name under which [EarlierImports] knows a store's items.
@@ -79,6 +94,20 @@ final class KeptCorrections {
                 item -> value.apply(item.description().presentation()));
     }
 
+    private static @Nullable Object stated(@Nullable Stated<?> stated) {
+        return stated == null ? null : Objects.toString(stated.value(), "");
+    }
+
+    /// Returns a function that finds the SKUs which earlier files listed under a name.
+    Function<String, List<String>> skusByListedName() {
+        return earlier.loadAll().recordsBy(prefix + "name");
+    }
+
+    /// Whether an import has set the item of a row of the current batch.
+    boolean knows(String sku) {
+        return earlier.knows(sku);
+    }
+
     /// Returns a batch's rows without the values that must not apply.
     ///
     /// @param stored the item of each row that has one, by the row's SKU
@@ -89,7 +118,7 @@ final class KeptCorrections {
         for (ItemSetting row : rows) {
             Map<String, String> listed = listedBySku.computeIfAbsent(row.sku(), _ -> new HashMap<>());
             FIELDS.forEach(field -> Optional.ofNullable(field.listed().apply(row))
-                    .ifPresent(value -> listed.put(field.name(), value.toString())));
+                    .ifPresent(value -> listed.put(prefix + field.name(), value.toString())));
         }
         return rows.stream()
                 .map(row -> Optional.ofNullable(stored.get(row.sku()))
@@ -101,26 +130,34 @@ final class KeptCorrections {
     private ItemSetting filter(ItemSetting row, Item item) {
         Map<String, String> listed = Objects.requireNonNull(listedBySku.get(row.sku()));
         Set<String> kept = FIELDS.stream()
-                .filter(field -> listed.containsKey(field.name()) && isContradicted(field, listed, row, item))
+                .filter(field -> isContradicted(field, listed.get(prefix + field.name()), row, item))
                 .map(Field::name)
                 .collect(Collectors.toCollection(HashSet::new));
         if (kept.isEmpty()) {
             return row;
         }
-        kept.removeAll(earlier.changes(item.sku(), item.name(), listed, kept::contains));
+        Set<String> changes = earlier.changes(
+                item.sku(), item.name(), listed, field -> kept.contains(field.substring(prefix.length())));
+        kept.removeIf(field -> changes.contains(prefix + field));
         return row.without(kept);
     }
 
     /// Whether the file contradicts a value that a person may have chosen.
-    private boolean isContradicted(Field field, Map<String, String> listed, ItemSetting row, Item item) {
+    private boolean isContradicted(Field field, @Nullable String listed, ItemSetting row, Item item) {
         Object stored = field.stored().apply(item);
-        boolean isChosen = switch (field.name()) {
+        if (listed == null || listed.equals(Objects.toString(stored, ""))) {
+            return false;
+        }
+        boolean mayBeChosen = earlier.knows(item.sku()) || !(stored == null || stored.equals(0));
+        return switch (field.name()) {
             // A sale at the counter creates an item that is named after its number.
             case "name" -> !GoodsNames.isSame(row, item) && !item.name().equals(item.sku());
             case "onSale" -> item.provenance().unlisted() != Provenance.Unlisted.DROPPED;
-            default -> earlier.knows(item.sku()) || !(stored == null || stored.equals(0));
+            // No till lifts a restriction, and no file lifts a mark of Yike's.
+            case "licence" -> mayBeChosen && !row.source().isTill() && LicenceMark.of(item) == null;
+            case "capability" -> mayBeChosen && !row.source().isTill();
+            default -> mayBeChosen;
         };
-        return isChosen && !String.valueOf(stored).equals(listed.get(field.name()));
     }
 
     /// Stores what the applied rows said, in the transaction that applies them.
@@ -130,9 +167,17 @@ final class KeptCorrections {
         for (int i = 0; i < rows.size(); i++) {
             Map<String, String> listed = listedBySku.getOrDefault(rows.get(i).sku(), Map.of());
             if (!listed.isEmpty() && decisions.get(i) instanceof ItemDecision.Applied(Item item)) {
-                earlier.remember(item.sku(), listed);
+                earlier.remember(item.sku(), earlier.knows(item.sku()) ? listed : withOtherFields(listed, item));
             }
         }
         earlier.save();
+    }
+
+    /// A later file with more columns, such as an export, says nothing new by the values that the item has now.
+    private Map<String, String> withOtherFields(Map<String, String> listed, Item item) {
+        Map<String, String> all = new HashMap<>(listed);
+        FIELDS.forEach(field -> all.putIfAbsent(
+                prefix + field.name(), Objects.toString(field.stored().apply(item), "")));
+        return all;
     }
 }

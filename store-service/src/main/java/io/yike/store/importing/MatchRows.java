@@ -2,6 +2,7 @@ package io.yike.store.importing;
 
 import io.yike.store.importing.ImportLines.Line;
 import io.yike.store.importing.ImportLines.Numbering;
+import io.yike.store.importing.ItemImports.LineError;
 import io.yike.store.inventory.Barcodes;
 import io.yike.store.inventory.ItemSetting;
 import io.yike.store.inventory.ItemSetting.Identity;
@@ -42,39 +43,65 @@ class MatchRows {
     /// @param isWholeFile whether the batch has all lines
     List<Line> match(
             UUID storeId, List<Line> batch, Numbering numbering, boolean isWholeFile, KeptCorrections corrections) {
-        List<ItemSetting> listed = batch.stream()
-                .flatMap(line -> line instanceof Line.Valid valid ? Stream.of(valid.setting()) : Stream.empty())
+        List<Line.Valid> valid = batch.stream()
+                .flatMap(line -> line instanceof Line.Valid each ? Stream.of(each) : Stream.empty())
                 .toList();
-        if (listed.isEmpty()) {
+        if (valid.isEmpty()) {
             return batch;
         }
-        Iterator<ItemSetting> matched = Objects.requireNonNull(transactions.execute(_ -> {
+        Iterator<Line> matched = Objects.requireNonNull(transactions.execute(_ -> {
             imports.liftStatementTimeout();
             return (numbering == Numbering.PROGRAM
-                            ? ReusedNumbers.mark(storeId, listed, names(storeId, listed), items)
-                            : matchTable(storeId, listed, isWholeFile && numbering == Numbering.ROWS, corrections))
+                            ? matchProgram(storeId, valid)
+                            : matchTable(storeId, valid, isWholeFile && numbering == Numbering.ROWS, corrections))
                     .iterator();
         }));
         return batch.stream()
-                .map(line -> line instanceof Line.Valid valid ? valid.with(matched.next()) : line)
+                .map(line -> line instanceof Line.Valid ? matched.next() : line)
                 .toList();
     }
 
-    private List<ItemSetting> matchTable(
-            UUID storeId, List<ItemSetting> listed, boolean mayHaveShifted, KeptCorrections corrections) {
+    private List<Line> matchProgram(UUID storeId, List<Line.Valid> lines) {
+        List<ItemSetting> listed = lines.stream().map(Line.Valid::setting).toList();
+        List<ItemSetting> marked = ReusedNumbers.mark(storeId, listed, names(storeId, listed), items);
+        return IntStream.range(0, lines.size())
+                .<Line>mapToObj(i -> lines.get(i).with(marked.get(i)))
+                .toList();
+    }
+
+    private List<Line> matchTable(
+            UUID storeId, List<Line.Valid> lines, boolean mayHaveShifted, KeptCorrections corrections) {
+        List<ItemSetting> listed = lines.stream().map(Line.Valid::setting).toList();
         List<ItemSetting> rows = mayHaveShifted
-                ? ShiftedRows.follow(storeId, listed, names(storeId, listed).keySet(), items)
+                ? ShiftedRows.follow(
+                        storeId, listed, names(storeId, listed).keySet(), corrections.skusByListedName(), items)
                 : listed;
         Map<String, String> names = names(storeId, rows);
         List<ItemSetting> whole = ShortCodes.separate(storeId, rows, names.keySet(), items, barcodes);
-        List<ItemSetting> marked = ReusedNumbers.mark(
-                storeId, corrections.filter(whole, storedItems(storeId, whole, names.keySet())), names, items);
-        // The corrections of an item do not apply to other goods that take its number.
-        return IntStream.range(0, marked.size())
-                .mapToObj(i -> marked.get(i).identity() == Identity.OTHER_GOODS
-                        ? whole.get(i).identifiedAs(whole.get(i).sku(), Identity.OTHER_GOODS)
-                        : marked.get(i))
+        List<ItemSetting> kept = corrections.filter(whole, storedItems(storeId, whole, names.keySet()));
+
+        // Only a name that an earlier file had is known to mean the same goods.
+        List<ItemSetting> compared = IntStream.range(0, whole.size())
+                .mapToObj(i -> (corrections.knows(whole.get(i).sku()) ? kept : whole).get(i))
                 .toList();
+        List<ItemSetting> marked = ReusedNumbers.mark(storeId, compared, names, items);
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> decide(
+                        lines.get(i), whole.get(i), kept.get(i), marked.get(i).identity()))
+                .toList();
+    }
+
+    /// Returns the line to apply. The corrections of an item do not apply to other goods that take its number.
+    ///
+    /// @param kept the row without the values that the store has corrected
+    private static Line decide(Line.Valid line, ItemSetting whole, ItemSetting kept, Identity identity) {
+        boolean keepsName = kept.statement().name() == null && whole.statement().name() != null;
+        if (identity != Identity.OTHER_GOODS) {
+            return line.with(keepsName ? kept : kept.identifiedAs(kept.sku(), identity));
+        }
+        return keepsName
+                ? new Line.Invalid(new LineError(line.number(), "sku", "other_goods", null, line.cells()), whole.sku())
+                : line.with(whole.identifiedAs(whole.sku(), identity));
     }
 
     private Map<String, String> names(UUID storeId, List<ItemSetting> rows) {

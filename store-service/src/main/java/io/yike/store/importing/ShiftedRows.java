@@ -26,7 +26,13 @@ final class ShiftedRows {
     /// Returns the rows of a whole list, each with the SKU of its goods.
     ///
     /// @param existing those of the rows' SKUs that the store has
-    static List<ItemSetting> follow(UUID storeId, List<ItemSetting> rows, Set<String> existing, Items items) {
+    /// @param listedBefore finds the SKUs that had a name in earlier files, before any correction
+    static List<ItemSetting> follow(
+            UUID storeId,
+            List<ItemSetting> rows,
+            Set<String> existing,
+            Function<String, List<String>> listedBefore,
+            Items items) {
         Set<String> names = new HashSet<>();
         rows.forEach(row -> Optional.ofNullable(GoodsNames.of(row)).ifPresent(names::add));
         Map<String, List<Item>> namesakes = new HashMap<>();
@@ -40,10 +46,11 @@ final class ShiftedRows {
                         .add(item);
             }
         }
-        Function<ItemSetting, Stream<String>> skusOfGoods =
-                row -> namesakes.getOrDefault(GoodsNames.of(row), List.of()).stream()
+        Function<ItemSetting, Stream<String>> skusOfGoods = row -> Stream.concat(
+                namesakes.getOrDefault(GoodsNames.of(row), List.of()).stream()
                         .filter(item -> GoodsNames.isSame(row, item))
-                        .map(Item::sku);
+                        .map(Item::sku),
+                Stream.ofNullable(GoodsNames.of(row)).map(listedBefore).flatMap(List::stream));
 
         Set<String> claimed = new HashSet<>();
         Map<NumberedName, String> skus = new HashMap<>();

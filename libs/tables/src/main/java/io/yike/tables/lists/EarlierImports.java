@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
@@ -115,6 +116,14 @@ public final class EarlierImports {
     /// Whether an import has set the record.
     public boolean knows(Object recordId) {
         return hashesByRecord.containsKey(recordId.toString());
+    }
+
+    /// Returns a function that finds the loaded records to which the last import gave a value in this field.
+    public Function<String, List<String>> recordsBy(String field) {
+        Map<Long, List<String>> recordsByHash = hashesByRecord.keySet().stream()
+                .sorted()
+                .collect(Collectors.groupingBy(id -> unpack(id).getOrDefault(nameHash(field), 0L)));
+        return value -> recordsByHash.getOrDefault(shortHash(field + ' ' + value), List.of());
     }
 
     /// Whether the last import that had this field of the record gave it this value.

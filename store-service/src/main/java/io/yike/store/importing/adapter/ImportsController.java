@@ -239,6 +239,7 @@ class ImportsController {
                 access.author(),
                 stockSource == null ? StockSource.UNSTATED : constant(StockSource.class, stockSource),
                 Boolean.TRUE.equals(dropAbsent),
+                store == null,
                 new FileQuestions(fileAnswers, importOptions.asks()));
         String parameters = (priceUnit == null ? "" : priceUnit)
                 + (countedAt == null ? "" : countedAt.toInstant())

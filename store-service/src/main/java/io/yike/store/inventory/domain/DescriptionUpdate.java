@@ -104,8 +104,8 @@ public record DescriptionUpdate(
         return new DescriptionUpdate(
                 fields.contains("name") ? null : name,
                 price,
-                capability,
-                licence,
+                fields.contains("capability") ? null : capability,
+                fields.contains("licence") ? null : licence,
                 fields.contains("category") ? null : category,
                 fields.contains("picture") ? null : picture,
                 barcode,
