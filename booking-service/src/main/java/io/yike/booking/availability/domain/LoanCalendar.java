@@ -1,6 +1,7 @@
 package io.yike.booking.availability.domain;
 
 import io.yike.booking.facilities.domain.Facility;
+import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
 import java.time.Duration;
@@ -8,7 +9,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -92,7 +95,9 @@ public record LoanCalendar(OpeningHours hours, ZoneId zone) {
     public Optional<Span> loanOn(LocalDate day, int days, Instant notBefore) {
         long step = START_STEP.toSeconds();
         Instant earliest = Instant.ofEpochSecond(Math.ceilDiv(notBefore.getEpochSecond() + 1, step) * step);
-        return openings(day).stream()
+        // During the previous night's last hours, a resident can still come at once.
+        List<Span> openings = day.equals(dayOf(notBefore)) ? hours.openings(whole(day), zone) : openings(day);
+        return openings.stream()
                 .filter(open -> open.end().isAfter(earliest))
                 .findFirst()
                 .map(open -> new Span(open.start().isAfter(earliest) ? open.start() : earliest, dueAfter(day, days)));
@@ -108,8 +113,12 @@ public record LoanCalendar(OpeningHours hours, ZoneId zone) {
         return openings(day).reversed().stream().findFirst().map(Span::end);
     }
 
+    /// Returns the periods that begin on a day. The end of the previous night does not make a closed day open.
     private List<Span> openings(LocalDate day) {
-        return hours.openings(whole(day), zone);
+        Map<LocalDate, List<Opening>> exceptions = new HashMap<>();
+        exceptions.put(day.minusDays(1), List.of());
+        Optional.ofNullable(hours.exceptions().get(day)).ifPresent(own -> exceptions.put(day, own));
+        return new OpeningHours(hours.weekly(), exceptions, hours.holidays()).openings(whole(day), zone);
     }
 
     private Span whole(LocalDate day) {
