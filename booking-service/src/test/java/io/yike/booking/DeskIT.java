@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests what a keeper does when a loan departs from its plan.
@@ -403,5 +404,54 @@ class DeskIT extends AtTheDesk {
         assertThat(asBob.post("/v1/bookings", TestFacility.booking(hours(0), hours(1), room))
                         .code())
                 .isEqualTo("blacked_out");
+    }
+
+    @Test
+    void offersAToolThatWasCancelledAsNotUsableOnlyOnceItsUnitIsSavedAsUsable() {
+        UUID drills = drills(1);
+        UUID booked = paid(ann, 0, 1, drills);
+        ApiClient asBob = api.as(resident(bob));
+        Map<String, Object> wish = new HashMap<>(time(0, 1));
+        wish.put("resourceId", drills);
+        ok(asBob.post("/v1/waiting-list", wish));
+        String unit = "/v1/units/" + unitsOf(drills).getFirst();
+
+        ok(keeper.post(path(booked) + "/cancel", Map.of("reason", "not_usable")));
+        assertThat(asBob.get("/v1/waiting-list").text("/items/0/state")).isEqualTo("waiting");
+
+        ok(keeper.put(unit, Map.of("condition", "damaged", "retired", false)));
+        ok(keeper.put(unit, Map.of("condition", "good", "retired", false)));
+        assertThat(asBob.get("/v1/waiting-list").text("/items/0/state")).isEqualTo("offered");
+    }
+
+    /// Cancels a booking of a room that has 100 blackouts, one a day from that hour on, and returns their starts.
+    private List<Instant> blackoutsAfterBlockingAFullRoom(int firstHour) {
+        Map<String, Object> profile = profile("room", NOTHING);
+        profile.put(
+                "blackouts",
+                IntStream.range(0, 100)
+                        .mapToObj(day -> time(firstHour + 24 * day, firstHour + 24 * day + 1))
+                        .toList());
+        UUID room = facility.create(profile);
+        ok(keeper.post(path(paid(ann, 0, 1, room)) + "/cancel", Map.of("reason", "not_usable")));
+        return keeper.get("/v1/resources/" + room)
+                .json()
+                .path("blackouts")
+                .valueStream()
+                .map(blackout -> Instant.parse(blackout.path("start").asString()))
+                .toList();
+    }
+
+    @Test
+    void dropsTheOldestPastBlackoutOfAFullRoom() {
+        assertThat(blackoutsAfterBlockingAFullRoom(-2400))
+                .hasSize(100)
+                .startsWith(hours(-2376))
+                .endsWith(hours(0));
+    }
+
+    @Test
+    void keepsTheFutureBlackoutsOfAFullRoom() {
+        assertThat(blackoutsAfterBlockingAFullRoom(24)).hasSize(100).startsWith(hours(24));
     }
 }

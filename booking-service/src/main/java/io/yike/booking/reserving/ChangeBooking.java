@@ -87,7 +87,9 @@ public class ChangeBooking {
                     && why != null
                     && why.blocksRooms()) {
                 resources.blockRooms(
-                        changed.lines().stream().map(Booking.Line::resourceId).toList(), changed.span());
+                        changed.lines().stream().map(Booking.Line::resourceId).toList(),
+                        changed.span(),
+                        clock.instant());
             }
             if (isDecided && !hasEnded) {
                 claimUnits.releaseUnusedTime(changed);

@@ -6,12 +6,14 @@ import io.yike.booking.facilities.WaitingListOffers;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.Booking.Line;
+import io.yike.booking.reserving.domain.BookingState.Cancelled;
 import io.yike.booking.reserving.domain.BookingState.Confirmed;
 import io.yike.booking.reserving.domain.BookingState.Ended;
 import io.yike.booking.reserving.domain.BookingState.Held;
 import io.yike.booking.reserving.domain.BookingState.InUse;
 import io.yike.booking.reserving.domain.BookingState.Overdue;
 import io.yike.booking.reserving.domain.BookingState.Requested;
+import io.yike.booking.reserving.domain.CancellationReason;
 import io.yike.booking.reserving.domain.Claim;
 import io.yike.booking.reserving.domain.WaitingListEntry;
 import io.yike.kit.time.Span;
@@ -146,7 +148,11 @@ public class FreedTimes implements WaitingListOffers {
             case Confirmed _ -> lists.findOffered(booking.id()).ifPresent(offered -> lists.save(offered.accepted()));
             case Ended _ -> {
                 lists.findOffered(booking.id()).ifPresent(offered -> lists.save(offered.offerExpired()));
-                offer(booking);
+                // The unit is not marked as damaged yet. Saving it as usable makes the offers.
+                if (!(booking.state() instanceof Cancelled(var _, var _, var why)
+                        && why == CancellationReason.NOT_USABLE)) {
+                    offer(booking);
+                }
             }
             case Held _, Requested _, InUse _, Overdue _ -> {
                 // These states free no time.
