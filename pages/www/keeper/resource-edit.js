@@ -1,5 +1,5 @@
 /// Saves changes to a room or tool.
-import { requestWithRetry } from '../shared/api.js';
+import { now, requestWithRetry } from '../shared/api.js';
 import { showToast } from '../shared/render.js';
 import { saveChange } from '../shared/save-change.js';
 import { commonTexts } from '../shared/i18n.js';
@@ -9,6 +9,12 @@ import { refresh } from './facility.js';
 
 /** Enough for the cover of a resource's page, and small enough for a list. */
 export const PHOTO_SIZE = { side: 1000, bytes: 120_000 };
+
+/** Older blackouts are dropped when one is added, because a resource may have only 100. */
+const KEPT_MS = 14 * 86_400_000;
+
+/** @type {(all: Resource['blackouts'], added: import('../types.js').Span) => Resource['blackouts']} */
+export const withBlackout = (all, added) => [...all.filter(each => Date.parse(each.end) > now() - KEPT_MS), added];
 
 /**
  * Returns the fields that an edit must send to keep their values.

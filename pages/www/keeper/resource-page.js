@@ -13,12 +13,13 @@ import { facilityState, refresh } from './facility.js';
 import { holderLink } from './holder.js';
 import { lockCard } from './lock/lock.js';
 import { ratesCard } from './inventory/rates.js';
-import { PHOTO_SIZE } from './resource-edit.js';
+import { PHOTO_SIZE, withBlackout } from './resource-edit.js';
 import { addForm, close, edit, editing, fail, field, fieldReader, openAddForm } from './resource-forms.js';
 import { rulesForm } from './resource-rules.js';
 import { spanText } from './times.js';
 import { texts as ruleTexts } from './rules/texts.js';
 import { texts } from './texts.js';
+import { saveUnit } from './units.js';
 import { workersCard } from './visits/workers.js';
 
 /** @typedef {import('../types.js').Resource} Resource */
@@ -57,7 +58,9 @@ function addBlackout(event, resource) {
   runAction(
     resource.resourceId,
     async () => {
-      await saveOrAsk(cancelsAtMost => edit(resource, { blackouts: [...resource.blackouts, window] }, cancelsAtMost));
+      await saveOrAsk(cancelsAtMost =>
+        edit(resource, { blackouts: withBlackout(resource.blackouts, window) }, cancelsAtMost),
+      );
       close();
     },
     fail,
@@ -102,19 +105,6 @@ function photosCard(resource) {
       }
     </div>
   </section>`;
-}
-
-/**
- * @param {Unit} unit
- * @param {{condition?: Unit['condition'], retired?: boolean, lost?: boolean}} change
- */
-async function saveUnit(unit, change) {
-  await requestWithRetry('PUT', `/v1/units/${unit.unitId}`, {
-    condition: unit.condition,
-    retired: unit.retired,
-    ...change,
-  });
-  await refresh();
 }
 
 /**

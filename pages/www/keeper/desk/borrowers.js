@@ -1,5 +1,5 @@
 /// The facility's own records of people: finding, adding, editing and erasing them.
-import { requestWithRetry } from '../../shared/api.js';
+import { errorMessages, requestWithRetry } from '../../shared/api.js';
 import { groupFields, groupNames, tickedGroups } from '../../shared/care/groups.js';
 import { dialogView, openFormDialog } from '../../shared/forms.js';
 import { commonTexts, errorMessage, formatDay } from '../../shared/i18n.js';
@@ -7,6 +7,7 @@ import { allOf, getJson, pageOf, paged } from '../../shared/lists.js';
 import { formatPhone } from '../../shared/phone.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon, live, modal, nothing, redraw, repeat } from '../../shared/render.js';
+import { merged } from '../../shared/save-change.js';
 import { loadStyles } from '../../shared/styles.js';
 import { saveOrAsk } from '../closure.js';
 import { bookingLabel, facilityState, refresh } from '../facility.js';
@@ -65,31 +66,61 @@ const add = () =>
     run: typed => requestWithRetry('POST', `/v1/facilities/${facilityState.id}/borrowers`, detailsOf(typed)),
   });
 
+/**
+ * Applies the keeper's change to a fresh read, because a borrower has no ETag. Throws if that field has changed too.
+ * @template T
+ * @param {Borrower} seen
+ * @param {(borrower: Borrower) => T} part
+ * @param {T} wanted
+ * @returns {Promise<T>}
+ */
+async function rebased(seen, part, wanted) {
+  /** @type {(text?: string) => Promise<Borrower | undefined>} */
+  const find = async text =>
+    (await getJson(allOf(borrowersPath(text)))).items.find(
+      (/** @type {Borrower} */ each) => each.residentId === seen.residentId,
+    );
+  const [latest] = await Promise.all([find(seen.name).then(found => found ?? find()), errorMessages.load()]);
+  try {
+    return merged(part(seen), wanted, part(latest ?? seen));
+  } catch (failure) {
+    reload();
+    throw failure;
+  }
+}
+
+/** @param {Borrower} borrower */
+const shownDetails = ({ name, phone, number, linked }) => ({
+  name,
+  phone: phone && !linked ? formatPhone(phone) : phone,
+  number,
+});
+
 /** @param {Borrower} borrower */
 const edit = borrower =>
   ask({
     title: borrower.name,
     button: commonTexts.save,
     fields: borrowerFields(borrower),
-    run: typed =>
-      requestWithRetry('PUT', `/v1/facilities/${facilityState.id}/borrowers/${borrower.residentId}`, {
-        ...detailsOf(typed),
-        ...(borrower.linked && { phone: borrower.phone }),
-      }),
+    async run(typed) {
+      const wanted = { ...detailsOf(typed), ...(borrower.linked && { phone: borrower.phone }) };
+      const details = await rebased(borrower, shownDetails, wanted);
+      await requestWithRetry('PUT', `/v1/facilities/${facilityState.id}/borrowers/${borrower.residentId}`, details);
+    },
   });
 
 /** @param {Borrower} borrower */
-const editGroups = ({ residentId, name, groups }) =>
+const editGroups = borrower =>
   ask({
-    title: name,
+    title: borrower.name,
     button: commonTexts.save,
     successText: undefined,
-    fields: groupFields(groups, usedGroups()),
+    fields: groupFields(borrower.groups, usedGroups()),
     run: typed =>
       saveOrAsk(
-        cancelsAtMost =>
-          requestWithRetry('PUT', `/v1/facilities/${facilityState.id}/members/${residentId}`, {
-            groups: tickedGroups(typed),
+        async cancelsAtMost =>
+          requestWithRetry('PUT', `/v1/facilities/${facilityState.id}/members/${borrower.residentId}`, {
+            groups: await rebased(borrower, each => each.groups, tickedGroups(typed)),
             cancelsAtMost,
           }).then(reload),
         ruleTexts.removeMember,

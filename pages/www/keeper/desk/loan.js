@@ -352,7 +352,9 @@ export function loanCard() {
     <p class="wrong" role="alert">${draft.error || (error ? errorMessage(error) : '')}</p>
     <button class="go big" ?disabled=${!isReady}>
       <span class="grow">${isRunning('loan') ? commonTexts.sending : texts.checkOut(draft.units.length)}</span
-      ><span class="loan-price">${!cash ? '' : cash.amount ? texts.cash(formatMoney(cash)) : texts.noPrice}</span>
+      ><span class="loan-price"
+        >${!cash || preview?.units.some(unit => unit.refusal) ? '' : cash.amount ? texts.cash(formatMoney(cash)) : texts.noPrice}</span
+      >
     </button>
   </form>`;
 }

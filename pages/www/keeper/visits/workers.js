@@ -1,11 +1,11 @@
 /// The workers of a service at home, which are its units.
-import { ApiError, requestWithRetry } from '../../shared/api.js';
+import { ApiError } from '../../shared/api.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { isRunning, runAction } from '../actions.js';
 import { refresh } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
-import { addNumberedUnits } from '../units.js';
+import { addNumberedUnits, saveUnit } from '../units.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Unit} Unit */
@@ -14,8 +14,7 @@ import { texts } from './texts.js';
  * @param {Unit} unit
  * @param {true} [lost] removes the worker although visits need them
  */
-const retire = (unit, lost) =>
-  requestWithRetry('PUT', `/v1/units/${unit.unitId}`, { condition: unit.condition, retired: true, lost }).then(refresh);
+const retire = (unit, lost) => saveUnit(unit, { retired: true, lost });
 
 /** @param {Unit} unit */
 const remove = unit =>

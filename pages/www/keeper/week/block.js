@@ -1,5 +1,5 @@
 /// Blocking and unblocking a time of a room or tool.
-import { now, requestJson } from '../../shared/api.js';
+import { requestJson } from '../../shared/api.js';
 import { WallClock } from '../../resident/borrow/times.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { html } from '../../shared/render.js';
@@ -7,16 +7,13 @@ import { nameOf } from '../../shared/names.js';
 import { UserError } from '../../shared/i18n.js';
 import { saveOrAsk } from '../closure.js';
 import { facilityState } from '../facility.js';
-import { edit } from '../resource-edit.js';
+import { edit, withBlackout } from '../resource-edit.js';
 import { texts as keeperTexts } from '../texts.js';
 import { spanText } from '../times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Resource} Resource */
 /** @typedef {import('../../types.js').Span} Span */
-
-/** Older blackouts are dropped when one is added, because a resource may have only 100. */
-const KEPT_MS = 14 * 86_400_000;
 
 /**
  * @param {string} resourceId
@@ -54,13 +51,7 @@ export const askToBlock = (resources, day) =>
       const [start, end] = [wall.at(first, from || '00:00'), wall.at(last || first, until || '24:00')];
       if (!(start < end)) throw new UserError(keeperTexts.endAfterStart);
       const added = { start: new Date(start).toISOString(), end: new Date(end).toISOString() };
-      await saveOrAsk(cancelsAtMost =>
-        changeBlackouts(
-          resourceId,
-          all => [...all.filter(each => Date.parse(each.end) > now() - KEPT_MS), added],
-          cancelsAtMost,
-        ),
-      );
+      await saveOrAsk(cancelsAtMost => changeBlackouts(resourceId, all => withBlackout(all, added), cancelsAtMost));
     },
   });
 

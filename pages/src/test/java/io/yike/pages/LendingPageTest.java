@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,7 @@ class LendingPageTest extends PageTest {
         check(page, "desk-phone");
         page.locator(".known").click();
         assertThat(page.locator(".loan .big")).isDisabled();
+        assertThat(page.locator(".loan-price")).isEmpty();
 
         previews(5000, "{'unitId': 'u', 'end': '%s', 'warnings': ['loan_overdue']}".formatted(at(17)));
         page.getByText("Lend until").click();
@@ -285,6 +287,49 @@ class LendingPageTest extends PageTest {
         page.locator("dialog .big").click();
 
         assertThat(page.locator(".toast")).hasText("Erased");
+    }
+
+    @Test
+    void aNewNameKeepsAMemberNumberThatWasSavedWhileItsFormWasOpen() {
+        api.lists(BORROWERS, LIN);
+        api.stub("PUT " + BORROWERS + "/lin", LIN);
+        Page page = open("/keeper/#/borrowers", 390);
+        page.locator(".known").click();
+        press(page, "Edit");
+        page.locator("dialog [name=name]").fill("Lin Weiwei");
+
+        api.lists(BORROWERS, LIN.replace("0042", "0043"));
+        press(page, "Save");
+
+        assertThat(api.received("PUT " + BORROWERS + "/lin").path("name").asString())
+                .isEqualTo("Lin Weiwei");
+        assertThat(api.received("PUT " + BORROWERS + "/lin").path("number").asString())
+                .isEqualTo("0043");
+    }
+
+    @Test
+    void retiringAUnitKeepsAConditionThatWasSavedMeanwhile() {
+        api.stub("PUT /v1/units/u", "{}");
+        Page page = open("/keeper/#/things/drill", 1024);
+        Locator retire = page.locator("li button[aria-label*='D-01']");
+        assertThat(retire).isVisible();
+
+        api.lists("/v1/facilities/f/resources", DRILL.replace("'D-01'", "'D-01', 'condition': 'damaged'"));
+        retire.click();
+
+        assertThat(api.received("PUT /v1/units/u").path("condition").asString()).isEqualTo("damaged");
+    }
+
+    @Test
+    void theBillOfAChosenDayHasThatDaysRateBeforeAnHourIsChosen() {
+        String weekday = FakeFacility.DAY.getDayOfWeek().name().toLowerCase(Locale.ROOT);
+        String rates = "'rates': [{'days': ['%s'], 'perHour': %s}], 'perHour'".formatted(weekday, yuan(3500));
+        api.stub("GET /v1/resources/kitchen", FakeFacility.KITCHEN.replace("'perHour'", rates));
+        platform.party = "resident:ana";
+
+        Page page = open("/resident/borrow/#/thing/kitchen/" + FakeFacility.DAY + "/0/0/0", 390);
+
+        assertThat(page.locator("main dd").first()).hasText("¥35.00");
     }
 
     @Test
