@@ -19,6 +19,8 @@ import { texts } from './texts.js';
 /** @typedef {import('../types.js').Booking} Booking */
 
 const MAX_SHOWN = 60;
+/** Loans that are due later need no action, and the search finds them. */
+const MAX_SHOWN_LOANS = 20;
 const HOUR = 3_600_000;
 const ENDED_STATES = ['completed', 'expired', 'refused', 'cancelled', 'no_show'];
 
@@ -28,7 +30,8 @@ const visitCards = lazyView(() => import('./visits/card.js'), linePlaceholder);
 const sections = topDown();
 
 let search = '';
-let isAllShown = false;
+/** @type {Set<string>} the IDs of the long sections that the keeper has unfolded */
+const unfolded = new Set();
 let areEndedShown = false;
 
 /**
@@ -283,6 +286,26 @@ const section = (title, id, bookings, more = nothing) =>
     : nothing;
 
 /**
+ * @param {string} title
+ * @param {string} id
+ * @param {Booking[]} bookings
+ * @param {number} [most] the number of rows until the keeper asks for all
+ */
+function foldedSection(title, id, bookings, most = MAX_SHOWN) {
+  if (unfolded.has(id) || bookings.length <= most) return section(title, id, bookings);
+  const unfold = () => {
+    unfolded.add(id);
+    redraw();
+  };
+  return section(
+    title,
+    id,
+    bookings.slice(0, most),
+    html`<button @click=${unfold}>${texts.showAll(bookings.length)}</button>`,
+  );
+}
+
+/**
  * Whether the deposit is still held although everything is back.
  * @param {Booking} booking
  */
@@ -317,7 +340,6 @@ export function dayPage(day = today(), links = nothing) {
   const out = bookings.filter(each => each.state === 'in_use' && nextAt(each) >= end);
   const withOpenDeposit = bookings.filter(hasOpenDeposit);
   const ended = bookings.filter(each => ENDED_STATES.includes(each.state) && !hasOpenDeposit(each));
-  const shown = isAllShown ? due : due.slice(0, MAX_SHOWN);
   const clearSearch = () => {
     search = '';
   };
@@ -346,21 +368,7 @@ export function dayPage(day = today(), links = nothing) {
         : nothing
     }
     ${section(toEnd.every(isToolBooking) ? texts.comingBack : texts.states.in_use, 'back', toEnd)}
-    ${section(
-      isToday ? texts.comingUp : formatDay(day),
-      'due',
-      shown,
-      due.length > shown.length
-        ? html`<button
-            @click=${() => {
-              isAllShown = true;
-              redraw();
-            }}
-          >
-            ${texts.showAll(due.length)}
-          </button>`
-        : nothing,
-    )}
+    ${foldedSection(isToday ? texts.comingUp : formatDay(day), 'due', due)}
     ${
       facilityState.bookings === null || !(facilityState.hasAllLists || open.length)
         ? html`<div class="card">
@@ -375,7 +383,7 @@ export function dayPage(day = today(), links = nothing) {
               <p class="soft">${query ? texts.nobodyFoundWhy : texts.nothingDueYet}</p>
             </div>`
     }
-    ${section(texts.outLonger, 'out', out)}
+    ${foldedSection(texts.outLonger, 'out', out, MAX_SHOWN_LOANS)}
     ${
       ended.length
         ? html`<details

@@ -31,6 +31,8 @@ import { texts } from './texts.js';
  */
 
 const MAX_STAYS = 2;
+/** From this length on, the weekday alone would not say in which week a stay ends. */
+const LONG_STAY_MS = 6 * 86_400_000;
 /** If the tools have more units than this, only those with a booking in the week get a row. */
 const FEW_UNITS = 30;
 /** If those rows are still more than a few, this many show at first, and a few more with each tap. */
@@ -75,7 +77,7 @@ const rangeOf = ({ start, end, state }) => ({
 const rangeText = ({ start, end }) =>
   localDate(start) === localDate(end - 1)
     ? `${formatTime(start)}–${formatTime(end)}`
-    : `${shortDay(localDate(start))} ${formatTime(start)} – ${formatEnd(end, shortDay)}`;
+    : `${shortDay(localDate(start))} ${formatTime(start)} – ${formatEnd(end, end - start < LONG_STAY_MS ? shortDay : formatDay)}`;
 
 /**
  * @param {Week} week

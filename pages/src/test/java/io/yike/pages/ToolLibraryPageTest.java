@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,15 +97,44 @@ class ToolLibraryPageTest extends PageTest {
         assertThat(page.locator(".rota th[scope=row]")).hasCount(2);
     }
 
-    @Test
-    void theWeekFoldsTheRowsOfManyLoans() {
-        stock(600);
-        String loans = IntStream.rangeClosed(1, 500)
-                .mapToObj(ToolLibraryPageTest::runningLoan)
-                .collect(Collectors.joining(","));
+    private void lists(String loans) {
         platform.handlers.put(
                 "GET /v1/bookings",
                 request -> json("{'items': [%s]}".formatted(request.query().contains("state=") ? "" : loans)));
+    }
+
+    private void lend(int count) {
+        lists(IntStream.rangeClosed(1, count)
+                .mapToObj(ToolLibraryPageTest::runningLoan)
+                .collect(Collectors.joining(",")));
+    }
+
+    @Test
+    void todayFoldsTheLoansThatAreDueLater() {
+        stock(40);
+        lend(35);
+        Page page = open("/keeper/", 390);
+
+        assertThat(page.locator("[aria-labelledby=out] li")).hasCount(20);
+        press(page, "Show all 35");
+        assertThat(page.locator("[aria-labelledby=out] li")).hasCount(35);
+    }
+
+    @Test
+    void theWeekNamesTheDateOnWhichAWeeksLoanEnds() {
+        stock(40);
+        lists(runningLoan(1)
+                .replaceFirst(
+                        "'start': '[^']*'",
+                        "'start': '%s'".formatted(Instant.now().minusSeconds(6 * 86_400))));
+
+        assertThat(open("/keeper/#/week", 1024).locator(".rota")).containsText(Pattern.compile("– \\w{3} \\d+ \\w{3}"));
+    }
+
+    @Test
+    void theWeekFoldsTheRowsOfManyLoans() {
+        stock(600);
+        lend(500);
         Page page = open("/keeper/#/week", 390);
 
         assertThat(page.locator(".rota th[scope=row]")).hasCount(11);
