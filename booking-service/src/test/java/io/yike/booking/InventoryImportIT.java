@@ -104,7 +104,7 @@ class InventoryImportIT {
         assertThat(resources().at("/0/units/0/condition").asString()).isEqualTo("damaged");
         assertThat(resources().at("/1/photoNames/0").asString()).isEqualTo("IMG_1.jpg");
         assertThat(resources().toString()).doesNotContain("pricing", "heavy");
-        assertThat(counts(upload("tools?branch=Main&otherStatus=good", EXPORT)))
+        assertThat(counts(upload("tools?branch=Main&otherStatus=good&descriptions=skip", EXPORT)))
                 .isEqualTo("0 added, 0 changed, 2 unchanged");
 
         upload("tools?branch=Main&otherStatus=good&descriptions=publish", EXPORT);

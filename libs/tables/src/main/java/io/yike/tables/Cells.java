@@ -29,6 +29,11 @@ public final class Cells {
                 && PLACEHOLDER.matcher(cell).matches();
     }
 
+    /// Whether the cell shows the error of a formula, such as `#DIV/0!`.
+    public static boolean isFailedFormula(String cell) {
+        return cell.startsWith("#") && isPlaceholder(cell);
+    }
+
     /// Truncates the text to `longest` code points.
     public static String cut(String text, int longest) {
         return text.length() <= longest || text.codePointCount(0, text.length()) <= longest

@@ -8,6 +8,7 @@ import io.yike.tables.lists.WordFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Finds the columns of tool lists and room lists, by the words of `words.txt` and by their content.
@@ -25,6 +26,7 @@ final class InventoryColumns {
     private static final double DISTINCT_LABELS = 0.7;
 
     private static final double MOST = 0.5;
+    private static final Set<String> AMOUNTS = Set.of("price", "weekendPrice", "deposit");
 
     private InventoryColumns() {}
 
@@ -101,9 +103,15 @@ final class InventoryColumns {
         return column.filled() > 0 && column.distinctShare() > (column.filled() < 10 ? MOST : DISTINCT_LABELS);
     }
 
-    /// Frees the fields whose column is empty, so that another column can have them.
+    /// Frees the fields whose column is empty, so that another column can have them. A price whose formulas have
+    /// failed keeps its column, or its rows would be free.
+
     private static void dropEmpty(ColumnChoice choice) {
-        choice.fields().keySet().forEach(field -> choice.keepIf(field, column -> column.filled() > 0));
+        choice.fields()
+                .keySet()
+                .forEach(field -> choice.keepIf(
+                        field,
+                        column -> column.filled() > 0 || (AMOUNTS.contains(field) && column.hasFailedFormula())));
     }
 
     private static void takeHinted(ColumnChoice choice, String field, Predicate<ColumnContent> fits) {

@@ -108,6 +108,10 @@ public final class ColumnContent {
         return filled;
     }
 
+    public boolean hasFailedFormula() {
+        return rows.stream().anyMatch(row -> Cells.isFailedFormula(row.cell(place)));
+    }
+
     public int distinct() {
         return distinct;
     }

@@ -161,10 +161,9 @@ public final class ListFile implements Closeable {
         return cell.equals("-") || Cells.isPlaceholder(cell) ? "" : cell;
     }
 
-    /// Whether a field's cell shows the error of a formula, such as `#DIV/0!`.
+    /// Whether a field's cell holds a [failed formula][Cells#isFailedFormula].
     public static boolean hasFailed(TableRow row, String field) {
-        String cell = row.fields().getOrDefault(field, "");
-        return cell.startsWith("#") && Cells.isPlaceholder(cell);
+        return Cells.isFailedFormula(row.fields().getOrDefault(field, ""));
     }
 
     /// Returns the first of these rows with different names, each with its name and a value.
