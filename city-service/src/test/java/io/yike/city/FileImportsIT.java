@@ -147,7 +147,7 @@ class FileImportsIT extends CityTestBase {
     /// Each test has its own row of places, 300 m from the next.
     private final String north = String.format(Locale.ROOT, "%.3f", 31.01 + 0.003 * ROWS_OF_PLACES.getAndIncrement());
 
-    private final String mark = UUID.randomUUID().toString().substring(0, 8);
+    private final String mark = "m" + UUID.randomUUID().toString().substring(0, 8);
 
     private String place(int number) {
         return north + ",121." + number;
