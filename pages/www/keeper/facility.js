@@ -348,6 +348,7 @@ export const bookingLabel = booking =>
       booking.visit
         ? `${resourceName(line.resourceId)}${line.quantity > 1 ? ` × ${line.quantity}` : ''}`
         : line.units
+            .filter(unit => unit.out || !line.units.some(each => each.out))
             .map(unit => unitLabel(unit.unitId))
             .filter(Boolean)
             .join(', ') || resourceName(line.resourceId),

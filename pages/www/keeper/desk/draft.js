@@ -11,7 +11,10 @@ const emptyDraft = () => ({
   /** Whether the service knows a similar person, and whether the keeper says that this is another one. */
   isSimilar: false,
   isNewBorrower: false,
+  /** The typed name under which the service has found a reservation. */
+  reservedName: '',
   isBesidesReservation: false,
+
   startedOn: '',
   /** Empty for each tool's usual period. */
   dueOn: '',

@@ -47,9 +47,11 @@ const searches = polledByKey(key => findBorrowers(afterLoanNumber(key)), 60);
 const settledName = settledText();
 const settledPhone = settledText();
 
-/** The request without a new borrower, whose details do not change the preview. */
+/** The request has a new borrower's name only if it changes the preview, so that typing does not delay the loan. */
 function loanRequest() {
   const { units, borrower, startedOn, dueOn, dueTime, isFree, isBesidesReservation } = draft;
+  const name = draft.name.trim();
+
   const end =
     dueOn && dueTime
       ? new Date(new WallClock(facilityState.profile?.zone ?? 'UTC').at(dueOn, dueTime)).toISOString()
@@ -57,6 +59,8 @@ function loanRequest() {
   return {
     units: units.map(unit => ({ end, ...unit })),
     residentId: borrower?.residentId,
+    borrower: !borrower && name && name === draft.reservedName ? { name } : undefined,
+
     startedOn: startedOn || undefined,
     dueOn: dueOn || undefined,
     free: isFree || undefined,
@@ -122,6 +126,7 @@ const checkOut = preview =>
     failure => {
       draft.error = errorMessage(failure);
       draft.isSimilar ||= failure instanceof ApiError && failure.code === 'borrower_exists';
+      if (failure instanceof ApiError && failure.code === 'reserved_already') draft.reservedName = draft.name.trim();
       currentPreview().reload();
     },
   );

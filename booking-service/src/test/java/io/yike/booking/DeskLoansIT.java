@@ -270,6 +270,23 @@ class DeskLoansIT extends AtTheToolShed {
     }
 
     @Test
+    void findsTheReservationOfAnAccountWithoutARecordByItsName() {
+        UUID drills = facility.items("Drill", 3);
+        UUID unit = UUID.fromString(unitsOf(drills).getFirst());
+        ApiClient resident = api.as(TestFacility.resident(ann));
+        String reserved = ok(resident.post(
+                        "/v1/resources/" + drills + "/loans", Map.of("day", day(1), "residentName", "Lin Xia")))
+                .text("/bookingId");
+        ok(resident.post("/v1/bookings/" + reserved + "/confirm", Map.of()));
+        Map<String, Object> typed = Map.of("borrower", Map.of("name", "lin xia"));
+
+        assertThat(shed.preview(unit, typed).text("/units/0/reservation/bookingId"))
+                .isEqualTo(reserved);
+        assertThat(shed.tryToLend(unit, typed).code()).isEqualTo("reserved_already");
+        shed.lend(unit, Map.of("borrower", Map.of("name", "Lin Wei")));
+    }
+
+    @Test
     void countsTheUnitsOfOneLoanAgainstTheLimit() {
         Map<String, Object> saw = TestFacility.resource("items", "Saw");
         TestFacility.setRule(saw, "perResident", 1);

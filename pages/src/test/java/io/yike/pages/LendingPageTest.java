@@ -198,6 +198,26 @@ class LendingPageTest extends PageTest {
     }
 
     @Test
+    void aReservationFromTheAppIsFoundByTheTypedName() {
+        String reserved = FakeFacility.booking("drill", "confirmed", 9, 185, "");
+        platform.stubs.put(LEND, _ -> Reply.problem(409, "reserved_already"));
+        Page page = open("/keeper/", 390);
+        scan(page, "D-02");
+        page.getByLabel("Name or member number").fill("Lin Xia");
+        assertThat(page.locator(".loan .big")).isEnabled();
+
+        previews(
+                0,
+                "{'unitId': 'v', 'warnings': [], 'refusal': 'reserved_already', 'reservation': %s}"
+                        .formatted(reserved));
+        page.locator(".loan .big").click();
+
+        assertThat(page.locator(".loan")).containsText("Hand out the reservation");
+        assertThat(api.received(PREVIEW).at("/borrower/name").asString()).isEqualTo("Lin Xia");
+        check(page, "reserved-by-name");
+    }
+
+    @Test
     void aNewRateKeepsADepositThatWasSavedWhileItsFormWasOpen() {
         api.stub("GET " + BORROWERS, "{'items': [], 'groups': ['inducted']}");
         api.stub("PUT /v1/resources/drill", DRILL);

@@ -1,6 +1,7 @@
 package io.yike.booking.reserving;
 
 import io.yike.booking.facilities.Ranges;
+import io.yike.booking.facilities.domain.Borrower;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingEvent;
 import io.yike.booking.reserving.domain.BookingState;
@@ -439,16 +440,24 @@ public class Bookings {
         }
     }
 
-    /// Finds the resident's first confirmed or requested booking of a resource that overlaps a time.
-    public Optional<UUID> findReservation(UUID residentId, UUID resourceId, Span time) {
+    /// Finds the borrower's first confirmed or requested booking of a resource that overlaps a time. The desk knows
+    /// an
+    /// account without a borrower's record only by the name on its booking.
+    public Optional<UUID> findReservation(Borrower borrower, UUID resourceId, Span time) {
         return jdbc.sql("""
                         select id from booking
-                        where resident_id = :residentId and state in ('requested', 'confirmed')
+                        where state in ('requested', 'confirmed')
+                            and (resident_id = :residentId
+                                or lower(resident_name collate pg_c_utf8) = lower(:name collate pg_c_utf8)
+                                    and not exists (select from member where borrower_since is not null
+                                        and facility_id = booking.facility_id and resident_id = booking.resident_id))
                             and id in (select booking_id from claim
+
                                 where active and resource_id = :resourceId and blocked && tstzrange(:start, :end))
                         order by lower(during), id limit 1
                         """)
-                .param("residentId", residentId)
+                .param("residentId", borrower.residentId())
+                .param("name", borrower.details().name())
                 .param("resourceId", resourceId)
                 .param("start", Row.utc(time.start()))
                 .param("end", Row.utc(time.end()))

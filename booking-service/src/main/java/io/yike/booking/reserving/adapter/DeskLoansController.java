@@ -103,9 +103,11 @@ class DeskLoansController implements DeskLoansApi {
     @Override
     public ResponseEntity<DeskLoanPreviewJson> previewDeskLoan(UUID facilityId, NewDeskLoanJson request) {
         Facility facility = ownFacility(facilityId);
+        BorrowerDetailsJson details = request.getBorrower();
         DeskPlan plan = plannedOrThrow(lendAtDesk.preview(
                         facility,
                         request.getResidentId(),
+                        details == null ? "" : details.getName().strip(),
                         loans(facility, request),
                         currentCaller.get().subject()))
                 .plan();

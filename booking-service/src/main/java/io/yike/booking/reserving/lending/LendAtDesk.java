@@ -54,10 +54,12 @@ public class LendAtDesk {
     /// Returns what would become of each unit, and changes nothing.
     ///
     /// @param residentId null for a person without a record
+    /// @param name that of a person without a record; may be empty
     @Transactional
-    public LoanResult preview(Facility facility, @Nullable UUID residentId, List<DeskLoan> loans, String actor) {
+    public LoanResult preview(
+            Facility facility, @Nullable UUID residentId, String name, List<DeskLoan> loans, String actor) {
         Person person = residentId == null
-                ? new Person.New(new Borrower.Details("", null, null), true)
+                ? new Person.New(new Borrower.Details(name, null, null), true)
                 : new Person.Known(residentId);
         return plan(facility, person, loans, actor);
     }

@@ -206,7 +206,7 @@ class PlanDeskLoans {
         Span span = candidate.span();
         Optional<UUID> reservationId = loan.isBesidesReservation()
                 ? Optional.empty()
-                : bookings.findReservation(candidate.borrower().residentId(), tool.id(), span);
+                : bookings.findReservation(candidate.borrower(), tool.id(), span);
         if (reservationId.isPresent()) {
             return new Lending.NotLent(new BookingRefusal.ReservedAlready(reservationId.get()));
         }
