@@ -114,7 +114,17 @@ class OrderAccessIT extends CouponJourney {
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/texts"))
                 .on("listAttentionCounts")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/services/order-service/attention"))
+                                .on("getImportJob")
+                .asSelf(() -> {
+                    Caller importer = new Caller("importer", "importer", Set.of(), Set.of());
+                    String key = UUID.randomUUID().toString();
+                    jdbc.sql("INSERT INTO import_job (client, key) VALUES (?, ?)")
+                            .params(importer.keyScope(), key)
+                            .update();
+                    return by(importer).get("/v1/services/order-service/import-jobs/" + key);
+                })
                 .on("getDeadLetter")
+
                 .as(Role.OPERATOR, () -> by(operator).get(letters + "/" + deadLetter()))
                 .on("replayDeadLetters")
                 .as(
