@@ -114,7 +114,7 @@ class OrderAccessIT extends CouponJourney {
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/texts"))
                 .on("listAttentionCounts")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/services/order-service/attention"))
-                                .on("getImportJob")
+                .on("getImportJob")
                 .asSelf(() -> {
                     Caller importer = new Caller("importer", "importer", Set.of(), Set.of());
                     String key = UUID.randomUUID().toString();
@@ -124,7 +124,6 @@ class OrderAccessIT extends CouponJourney {
                     return by(importer).get("/v1/services/order-service/import-jobs/" + key);
                 })
                 .on("getDeadLetter")
-
                 .as(Role.OPERATOR, () -> by(operator).get(letters + "/" + deadLetter()))
                 .on("replayDeadLetters")
                 .as(

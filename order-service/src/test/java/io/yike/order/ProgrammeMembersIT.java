@@ -404,7 +404,7 @@ class ProgrammeMembersIT extends ProgrammeJourney {
 
             upload(false, lines());
 
-            assertThat(byName(programmeId)).containsOnlyKeys("Ana Silva");
+            assertThat(member(programmeId, "Rui Costa").has("removedAt")).isTrue();
         }
 
         @Override
