@@ -23,28 +23,9 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <!-- LGPL-3.0, so it must stay an unchanged, separate jar. -->
-      <groupId>org.openstreetmap.pbf</groupId>
-      <artifactId>osmpbf</artifactId>
-      <version>1.6.1</version>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- osmpbf asserts that a block is undamaged. A server runs without assertions, and so do the tests of damaged files. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <enableAssertions>false</enableAssertions>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -1,104 +1,130 @@
 package io.yike.osm;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import crosby.binary.Osmformat.HeaderBlock;
-import crosby.binary.file.BlockInputStream;
-import crosby.binary.file.BlockReaderAdapter;
-import crosby.binary.file.FileBlock;
-import crosby.binary.file.FileBlockPosition;
-import crosby.binary.file.FileFormatException;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
 
-/// Reads the blocks of a PBF file with osmpbf, and explains its failures to an operator.
-final class BlockFile implements BlockReaderAdapter {
+/// The outer layer of the PBF format: a header block, then data blocks, each compressed separately.
+final class BlockFile {
+
+    /// The maximum sizes of a block and of its header, as the PBF format defines them.
+    private static final int MAX_BLOCK_BYTES = 32 * 1024 * 1024;
+
+    private static final int MAX_BLOCK_HEADER_BYTES = 64 * 1024;
 
     private static final String NO_EXTRACT = "is not an OpenStreetMap extract in PBF format. "
             + "Convert other formats with: osmium cat FILE -o city.osm.pbf";
 
-    private final Path file;
-    private final FileChannel channel;
-    private final BlockHandler<HeaderBlock> header;
-    private final BlockHandler<ByteString> data;
+    private BlockFile() {}
 
-    /// The end of the last complete block. osmpbf itself takes a truncated file for a complete one.
-    private long end;
+    interface BlockHandler {
 
-    interface BlockHandler<T> {
-
-        void read(T block) throws IOException;
+        void read(ProtobufReader block) throws UnreadableExtract;
     }
 
-    private BlockFile(Path file, FileChannel channel, BlockHandler<HeaderBlock> header, BlockHandler<ByteString> data) {
-        this.file = file;
-        this.channel = channel;
-        this.header = header;
-        this.data = data;
-    }
-
-    static void read(Path file, BlockHandler<HeaderBlock> header, BlockHandler<ByteString> data) throws IOException {
+    static void read(Path file, BlockHandler header, BlockHandler data) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new UnreadableExtract(file, "does not exist or is not a file.");
         }
         if (!Files.isReadable(file)) {
             throw new UnreadableExtract(file, "cannot be read: permission denied.");
         }
-        try (FileChannel channel = FileChannel.open(file)) {
-            new BlockFile(file, channel, header, data).readBlocks();
-        }
-    }
-
-    private void readBlocks() throws IOException {
-        try {
-            new BlockInputStream(Channels.newInputStream(channel), this).process();
-        } catch (UncheckedIOException
-                | FileFormatException
-                | InvalidProtocolBufferException
-                | IndexOutOfBoundsException
-                | NegativeArraySizeException failure) {
-            throw failure.getCause() instanceof UnreadableExtract explained
-                    ? explained
-                    : new UnreadableExtract(
-                            file, end > 0 ? "is damaged. Download or copy it again." : NO_EXTRACT, failure);
-        }
-        if (end == 0 || end < channel.size()) {
-            throw new UnreadableExtract(file, end > 0 ? "is truncated. Download or copy it again." : NO_EXTRACT);
-        }
-    }
-
-    @Override
-    public boolean skipBlock(FileBlockPosition block) {
-        return false;
-    }
-
-    @Override
-    public void handleBlock(FileBlock block) {
-        try {
-            ByteString content = block.getData();
-            if (content == null) {
-                throw new UnreadableExtract(
-                        file,
-                        "has a compression other than zlib. "
-                                + "Convert it with: osmium cat FILE -o city.osm.pbf -f pbf,pbf_compression=zlib");
+        boolean isExtract = false;
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+            while (hasMore(in)) {
+                ProtobufReader head = ProtobufReader.of(bytes(in, in.readInt(), MAX_BLOCK_HEADER_BYTES));
+                String type = "";
+                long size = 0;
+                for (int field = head.next(); field != 0; field = head.next()) {
+                    switch (field) {
+                        case 1 -> type = head.message().text();
+                        case 3 -> size = head.number();
+                        default -> head.skip();
+                    }
+                }
+                isExtract |= type.equals("OSMHeader");
+                if (!isExtract) {
+                    break;
+                }
+                byte[] blob = bytes(in, size, MAX_BLOCK_BYTES);
+                switch (type) {
+                    case "OSMHeader" -> header.read(decompress(file, blob));
+                    case "OSMData" -> data.read(decompress(file, blob));
+                    default -> {}
+                }
             }
-            if (block.getType().equals("OSMHeader")) {
-                header.read(HeaderBlock.parseFrom(content));
-            } else if (end == 0) {
-                throw new UnreadableExtract(file, NO_EXTRACT);
-            } else if (block.getType().equals("OSMData")) {
-                data.read(content);
-            }
-            end = channel.position();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (EOFException e) {
+            throw new UnreadableExtract(file, isExtract ? "is truncated. Download or copy it again." : NO_EXTRACT, e);
+        } catch (IndexOutOfBoundsException | DataFormatException e) {
+            throw new UnreadableExtract(file, isExtract ? "is damaged. Download or copy it again." : NO_EXTRACT, e);
+        }
+        if (!isExtract) {
+            throw new UnreadableExtract(file, NO_EXTRACT);
         }
     }
 
-    @Override
-    public void complete() {}
+    private static boolean hasMore(DataInputStream in) throws IOException {
+        in.mark(1);
+        boolean more = in.read() >= 0;
+        in.reset();
+        return more;
+    }
+
+    private static byte[] bytes(DataInputStream in, long count, int limit) throws IOException {
+        if (count < 0 || count > limit) {
+            throw new IndexOutOfBoundsException("a block of " + count + " bytes");
+        }
+        byte[] bytes = new byte[(int) count];
+        in.readFully(bytes);
+        return bytes;
+    }
+
+    private static ProtobufReader decompress(Path file, byte[] bytes) throws DataFormatException, UnreadableExtract {
+        ProtobufReader blob = ProtobufReader.of(bytes);
+        int size = 0;
+        byte[] compressed = new byte[0];
+        for (int field = blob.next(); field != 0; field = blob.next()) {
+            switch (field) {
+                case 1 -> {
+                    return blob.message();
+                }
+                case 2 -> size = Math.clamp(blob.number(), 0, MAX_BLOCK_BYTES);
+                case 3 -> compressed = blob.message().content();
+                case 4 -> throw unsupported(file, "LZMA");
+                case 5 -> throw unsupported(file, "bzip2");
+                case 6 -> throw unsupported(file, "LZ4");
+                case 7 -> throw unsupported(file, "ZSTD");
+                default -> blob.skip();
+            }
+        }
+        return ProtobufReader.of(inflate(compressed, size));
+    }
+
+    private static UnreadableExtract unsupported(Path file, String compression) {
+        return new UnreadableExtract(
+                file,
+                "is compressed with " + compression + ", but only zlib is supported. "
+                        + "Convert it with: osmium cat FILE -o city.osm.pbf -f pbf,pbf_compression=zlib");
+    }
+
+    private static byte[] inflate(byte[] compressed, int size) throws DataFormatException {
+        byte[] bytes = new byte[size];
+        try (Inflater inflater = new Inflater()) {
+            inflater.setInput(compressed);
+            int read = 0;
+            while (read < size) {
+                int more = inflater.inflate(bytes, read, size - read);
+                if (more == 0) {
+                    throw new DataFormatException("a block ends early");
+                }
+                read += more;
+            }
+        }
+        return bytes;
+    }
 }

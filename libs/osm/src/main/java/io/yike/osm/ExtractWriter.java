@@ -1,46 +1,42 @@
 package io.yike.osm;
 
-import com.google.protobuf.ByteString;
-import crosby.binary.Osmformat.DenseNodes;
-import crosby.binary.Osmformat.HeaderBBox;
-import crosby.binary.Osmformat.HeaderBlock;
-import crosby.binary.Osmformat.PrimitiveBlock;
-import crosby.binary.Osmformat.PrimitiveGroup;
-import crosby.binary.Osmformat.Relation;
-import crosby.binary.Osmformat.StringTable;
-import crosby.binary.Osmformat.Way;
-import crosby.binary.file.BlockOutputStream;
-import crosby.binary.file.FileBlock;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.zip.DeflaterOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /// Writes a small `.osm.pbf` file for tests and the demo. Ways are joined where they share a position.
 ///
 ///     ExtractWriter.grid(41.15, -8.61, 21, 150).write(folder.resolve("city.osm.pbf"));
 public final class ExtractWriter {
 
+    private static final double METRES_PER_DEGREE = 111_195;
+
     private final Map<Position, Long> nodes = new LinkedHashMap<>();
-    private final Map<String, Integer> strings = new LinkedHashMap<>(Map.of("", 0));
-    private final PrimitiveGroup.Builder ways = PrimitiveGroup.newBuilder();
-    private final PrimitiveGroup.Builder relations = PrimitiveGroup.newBuilder();
+    private final Map<String, Long> strings = new LinkedHashMap<>(Map.of("", 0L));
+    private final ProtobufWriter ways = new ProtobufWriter();
+    private final ProtobufWriter relations = new ProtobufWriter();
     private final Map<Long, Map<String, String>> nodeTags = new TreeMap<>();
-    private final HeaderBlock.Builder header =
-            HeaderBlock.newBuilder().addRequiredFeatures("OsmSchema-V0.6").addRequiredFeatures("DenseNodes");
+    private long lastWay;
+    private long lastRelation;
+    private @Nullable Box box;
 
     private record Position(long latitude, long longitude) {}
 
     /// A square grid centred on a point: "Street 1" to "Street n" run from west to east, and "Avenue 1" to
     /// "Avenue n" from south to north. Every fifth is a primary road, starting with the first.
     public static ExtractWriter grid(double latitude, double longitude, int streetsEachWay, double metresApart) {
-        double north = metresApart / Earth.METRES_PER_DEGREE;
+        double north = metresApart / METRES_PER_DEGREE;
         double east = north / Math.cos(Math.toRadians(latitude));
         double middle = (streetsEachWay - 1) / 2.0;
         ExtractWriter writer = new ExtractWriter();
@@ -68,12 +64,7 @@ public final class ExtractWriter {
         for (int i = 0; i < references.length; i++) {
             references[i] = nodeAt(positions[2 * i], positions[2 * i + 1]);
         }
-        Map<String, String> sorted = new TreeMap<>(tags);
-        ways.addWays(Way.newBuilder()
-                .setId(ways.getWaysCount() + 1L)
-                .addAllKeys(indexes(sorted.keySet()))
-                .addAllVals(indexes(sorted.values()))
-                .addAllRefs(differences(references)));
+        ways.message(3, element(++lastWay, tags).deltas(8, references));
         return this;
     }
 
@@ -85,19 +76,21 @@ public final class ExtractWriter {
 
     /// Adds a multipolygon with one untagged member way for each array of positions.
     public ExtractWriter multipolygon(Map<String, String> tags, List<double[]> outer, List<double[]> inner) {
+        long[] ids = new long[outer.size() + inner.size()];
+        long[] roles = new long[ids.length];
+        for (int i = 0; i < ids.length; i++) {
+            way(Map.of(), i < outer.size() ? outer.get(i) : inner.get(i - outer.size()));
+            ids[i] = lastWay;
+            roles[i] = index(i < outer.size() ? "outer" : "inner");
+        }
         Map<String, String> typed = new TreeMap<>(tags);
         typed.put("type", "multipolygon");
-        Relation.Builder relation = Relation.newBuilder()
-                .setId(relations.getRelationsCount() + 1L)
-                .addAllKeys(indexes(typed.keySet()))
-                .addAllVals(indexes(typed.values()));
-        for (int i = 0; i < outer.size() + inner.size(); i++) {
-            way(Map.of(), i < outer.size() ? outer.get(i) : inner.get(i - outer.size()));
-            relation.addMemids(i == 0 ? ways.getWaysCount() : 1)
-                    .addTypes(Relation.MemberType.WAY)
-                    .addRolesSid(index(i < outer.size() ? "outer" : "inner"));
-        }
-        relations.addRelations(relation);
+        relations.message(
+                4,
+                element(++lastRelation, typed)
+                        .packed(8, roles)
+                        .deltas(9, ids)
+                        .packed(10, LongStream.of(ids).map(_ -> 1).toArray()));
         return this;
     }
 
@@ -106,60 +99,79 @@ public final class ExtractWriter {
         return nodes.computeIfAbsent(position, _ -> nodes.size() + 1L);
     }
 
+    private ProtobufWriter element(long id, Map<String, String> tags) {
+        Map<String, String> sorted = new TreeMap<>(tags);
+        return new ProtobufWriter()
+                .number(1, id)
+                .packed(2, sorted.keySet().stream().mapToLong(this::index).toArray())
+                .packed(3, sorted.values().stream().mapToLong(this::index).toArray());
+    }
+
     /// Records in the header the area that the extract was cut to.
     public ExtractWriter box(Box area) {
-        header.setBbox(HeaderBBox.newBuilder()
-                .setLeft(Math.round(area.west() * 1e9))
-                .setRight(Math.round(area.east() * 1e9))
-                .setTop(Math.round(area.north() * 1e9))
-                .setBottom(Math.round(area.south() * 1e9)));
+        box = area;
         return this;
     }
 
     /// Writes the extract and returns the file.
     public Path write(Path file) throws IOException {
-        DenseNodes.Builder dense = DenseNodes.newBuilder()
-                .addAllId(Collections.nCopies(nodes.size(), 1L))
-                .addAllLat(differences(
-                        nodes.keySet().stream().mapToLong(Position::latitude).toArray()))
-                .addAllLon(differences(
-                        nodes.keySet().stream().mapToLong(Position::longitude).toArray()));
-        for (long node = 1; node <= nodes.size(); node++) {
-            nodeTags.getOrDefault(node, Map.of())
-                    .forEach((key, value) -> dense.addKeysVals(index(key)).addKeysVals(index(value)));
-            dense.addKeysVals(0);
+        ProtobufWriter header = new ProtobufWriter();
+        if (box != null) {
+            header.message(
+                    1,
+                    new ProtobufWriter()
+                            .signed(1, Math.round(box.west() * 1e9))
+                            .signed(2, Math.round(box.east() * 1e9))
+                            .signed(3, Math.round(box.north() * 1e9))
+                            .signed(4, Math.round(box.south() * 1e9)));
         }
-        PrimitiveBlock data = PrimitiveBlock.newBuilder()
-                .setStringtable(StringTable.newBuilder()
-                        .addAllS(strings.keySet().stream()
-                                .map(ByteString::copyFromUtf8)
-                                .toList()))
-                .addPrimitivegroup(PrimitiveGroup.newBuilder().setDense(dense))
-                .addPrimitivegroup(ways)
-                .addPrimitivegroup(relations)
-                .build();
-        return write(file, header.build(), data);
-    }
-
-    static Path write(Path file, HeaderBlock header, PrimitiveBlock data) throws IOException {
-        try (BlockOutputStream blocks = new BlockOutputStream(Files.newOutputStream(file))) {
-            blocks.write(FileBlock.newInstance("OSMHeader", header.toByteString(), null));
-            blocks.write(FileBlock.newInstance("OSMData", data.toByteString(), null));
+        header.text(4, "OsmSchema-V0.6").text(4, "DenseNodes");
+        List<Position> positions = new ArrayList<>(nodes.keySet());
+        ProtobufWriter dense = new ProtobufWriter()
+                .deltas(1, LongStream.rangeClosed(1, positions.size()).toArray())
+                .deltas(8, positions.stream().mapToLong(Position::latitude).toArray())
+                .deltas(9, positions.stream().mapToLong(Position::longitude).toArray());
+        LongStream.Builder keysAndValues = LongStream.builder();
+        for (long node = 1; node <= positions.size(); node++) {
+            nodeTags.getOrDefault(node, Map.of())
+                    .forEach((key, value) -> keysAndValues.add(index(key)).add(index(value)));
+            keysAndValues.add(0);
+        }
+        dense.packed(10, keysAndValues.build().toArray());
+        ProtobufWriter table = new ProtobufWriter();
+        strings.keySet().forEach(string -> table.text(1, string));
+        ProtobufWriter data = new ProtobufWriter()
+                .message(1, table)
+                .message(2, new ProtobufWriter().message(2, dense))
+                .message(2, ways)
+                .message(2, relations);
+        try (OutputStream out = Files.newOutputStream(file)) {
+            out.write(block("OSMHeader", compressed(header)));
+            out.write(block("OSMData", compressed(data)));
         }
         return file;
     }
 
-    private int index(String string) {
-        return strings.computeIfAbsent(string, _ -> strings.size());
+    private long index(String string) {
+        return strings.computeIfAbsent(string, _ -> (long) strings.size());
     }
 
-    private List<Integer> indexes(Collection<String> texts) {
-        return texts.stream().map(this::index).toList();
+    private static ProtobufWriter compressed(ProtobufWriter content) throws IOException {
+        byte[] raw = content.toBytes();
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream zlib = new DeflaterOutputStream(compressed)) {
+            zlib.write(raw);
+        }
+        return new ProtobufWriter().number(2, raw.length).bytes(3, compressed.toByteArray());
     }
 
-    static List<Long> differences(long... numbers) {
-        return IntStream.range(0, numbers.length)
-                .mapToObj(i -> numbers[i] - (i == 0 ? 0 : numbers[i - 1]))
-                .toList();
+    static byte[] block(String type, ProtobufWriter blob) {
+        byte[] body = blob.toBytes();
+        byte[] head = new ProtobufWriter().text(1, type).number(3, body.length).toBytes();
+        return ByteBuffer.allocate(Integer.BYTES + head.length + body.length)
+                .putInt(head.length)
+                .put(head)
+                .put(body)
+                .array();
     }
 }

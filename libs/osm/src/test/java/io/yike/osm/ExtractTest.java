@@ -1,23 +1,13 @@
 package io.yike.osm;
 
-import static io.yike.osm.ExtractWriter.differences;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import com.google.protobuf.ByteString;
-import crosby.binary.Fileformat.Blob;
-import crosby.binary.Fileformat.BlobHeader;
-import crosby.binary.Osmformat.DenseNodes;
-import crosby.binary.Osmformat.HeaderBlock;
-import crosby.binary.Osmformat.PrimitiveBlock;
-import crosby.binary.Osmformat.PrimitiveGroup;
-import crosby.binary.Osmformat.StringTable;
-import crosby.binary.Osmformat.Way;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
@@ -73,15 +63,15 @@ class ExtractTest {
 
     @Test
     void splitsAWayWhereANodeIsMissing() throws IOException {
-        var nodes = DenseNodes.newBuilder()
-                .addAllId(differences(1, 2, 4, 5))
-                .addAllLat(differences(10, 20, 40, 50))
-                .addAllLon(differences(0, 0, 0, 0));
-        var way = Way.newBuilder().setId(1).addAllRefs(differences(1, 2, 3, 4, 5));
+        ProtobufWriter nodes = new ProtobufWriter()
+                .deltas(1, 1, 2, 4, 5)
+                .deltas(8, 10, 20, 40, 50)
+                .deltas(9, 0, 0, 0, 0);
         Path file = raw(
-                "DenseNodes",
-                PrimitiveGroup.newBuilder().setDense(nodes),
-                PrimitiveGroup.newBuilder().addWays(way));
+                new ProtobufWriter(),
+                new ProtobufWriter()
+                        .message(2, new ProtobufWriter().message(2, nodes))
+                        .message(2, new ProtobufWriter().message(3, new ProtobufWriter().deltas(8, 1, 2, 3, 4, 5))));
 
         Extract<String> extract = Extract.read(file, 100, _ -> "way");
 
@@ -91,12 +81,13 @@ class ExtractTest {
 
     @Test
     void readsPositionsStoredOnWays() throws IOException {
-        var way = Way.newBuilder()
-                .setId(1)
-                .addAllRefs(differences(1, 2))
-                .addAllLat(differences(411_000_000, 412_000_000))
-                .addAllLon(differences(-86_000_000, -87_000_000));
-        Path file = raw("DenseNodes", PrimitiveGroup.newBuilder().addWays(way));
+        ProtobufWriter way = new ProtobufWriter()
+                .deltas(8, 1, 2)
+                .deltas(9, 411_000_000, 412_000_000)
+                .deltas(10, -86_000_000, -87_000_000);
+        Path file = raw(
+                new ProtobufWriter().text(5, "LocationsOnWays"),
+                new ProtobufWriter().message(2, new ProtobufWriter().message(3, way)));
 
         Extract<String> extract = Extract.read(file, 100, _ -> "way");
 
@@ -115,27 +106,17 @@ class ExtractTest {
         assertRefused(
                 new ExtractWriter().way(Map.of("route", "ferry"), 1, 1, 2, 2).write(file()), "contains no streets");
         assertRefused(
-                raw("HistoricalInformation", PrimitiveGroup.newBuilder()),
+                raw(new ProtobufWriter().text(4, "HistoricalInformation"), new ProtobufWriter()),
                 "requires the feature HistoricalInformation");
     }
 
-    @Test
-    void explainsAnUnsupportedCompression() throws IOException {
-        byte[] blob = Blob.newBuilder()
-                .setZstdData(ByteString.copyFromUtf8("abc"))
-                .build()
-                .toByteArray();
-        byte[] head = BlobHeader.newBuilder()
-                .setType("OSMHeader")
-                .setDatasize(blob.length)
-                .build()
-                .toByteArray();
-        var block = ByteBuffer.allocate(4 + head.length + blob.length)
-                .putInt(head.length)
-                .put(head)
-                .put(blob);
+    @ParameterizedTest
+    @CsvSource({"6, LZ4", "7, ZSTD"})
+    void namesAnUnsupportedCompression(int field, String name) throws IOException {
+        byte[] block = ExtractWriter.block(
+                "OSMHeader", new ProtobufWriter().number(2, 9).bytes(field, new byte[3]));
 
-        assertRefused(Files.write(file(), block.array()), "has a compression other than zlib");
+        assertRefused(Files.write(file(), block), "is compressed with " + name);
     }
 
     @Test
@@ -172,19 +153,13 @@ class ExtractTest {
                 .hasMessageContaining(reason);
     }
 
-    private Path raw(String requiredFeature, PrimitiveGroup.Builder... groups) throws IOException {
-        return ExtractWriter.write(
+    /// An extract of two uncompressed blocks.
+    private Path raw(ProtobufWriter header, ProtobufWriter data) throws IOException {
+        Files.write(file(), ExtractWriter.block("OSMHeader", new ProtobufWriter().message(1, header)));
+        return Files.write(
                 file(),
-                HeaderBlock.newBuilder()
-                        .addRequiredFeatures(requiredFeature)
-                        .addOptionalFeatures("LocationsOnWays")
-                        .build(),
-                PrimitiveBlock.newBuilder()
-                        .setStringtable(StringTable.getDefaultInstance())
-                        .addAllPrimitivegroup(Arrays.stream(groups)
-                                .map(PrimitiveGroup.Builder::build)
-                                .toList())
-                        .build());
+                ExtractWriter.block("OSMData", new ProtobufWriter().message(1, data)),
+                StandardOpenOption.APPEND);
     }
 
     private static ExtractWriter grid() {
