@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -114,6 +115,48 @@ class ImportDefaultsIT {
 
         upload("?existing=replace", rows);
         assertThat(shelf()).containsExactly("X1 Chewing gum 200 true", "X2 Bread 300 true");
+    }
+
+    @Test
+    void keepsACorrectionWhenAnItemHasRowsInTwoBatches() {
+        String others = IntStream.range(0, 5_000)
+                .mapToObj(i -> "/x" + i * 2 + ",Tea,3.50,Tea")
+                .collect(Collectors.joining());
+        String rows = "sku,name,price,category/oil,Oil,9.00,Oils" + others + "/oil,Oil,9.00,Pantry";
+        upload("", rows);
+        edit("oil", Map.of("category", "Cooking"));
+
+        upload("", rows);
+        upload("", rows);
+
+        assertThat(city.item(store, "oil").path("category").asString()).isEqualTo("Cooking");
+    }
+
+    @Test
+    void aNumberReturnsToItsEarlierGoodsAlthoughTheOthersWereCorrected() {
+        upload("", "sku,name,price,onHand/s,Strawberries,3.00,5");
+        upload("", "sku,name,price,onHand/s,Chestnuts,9.00,5");
+        edit("s", Map.of("name", "Roasted chestnuts"));
+
+        upload("", "sku,name,price,onHand/s,Strawberries,3.00,5");
+
+        assertThat(shelf()).containsExactly("s Strawberries 300 true");
+    }
+
+    @Test
+    void aPreviewComparesAnItemWithItsLastRow() {
+        String rows = "sku,name,price/tea,Tea,1.50/tea,Tea,3.50/oil,Oil,9.00";
+        upload("", rows);
+
+        ApiResponse preview = city.pos(store)
+                .post(
+                        "/v1/stores/" + store + "/import-trials",
+                        (rows + "/oil,Oil,9.50").replace('/', '\n'),
+                        "text/csv");
+
+        assertThat(preview.text("/changes/differences/changed")).isEqualTo("1");
+        assertThat(preview.text("/changes/differences/first/0/sku")).isEqualTo("oil");
+        assertThat(preview.body()).doesNotContain("\"amount\":150");
     }
 
     @Test

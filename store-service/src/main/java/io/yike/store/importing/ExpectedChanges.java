@@ -46,12 +46,15 @@ final class ExpectedChanges {
     private final List<ImportDoubt> doubtfulNames = new ArrayList<>();
     private final List<ImportDoubt> heldLines = new ArrayList<>();
     private final ItemDifferences differences = new ItemDifferences();
+    private final Map<String, Change> changedInBatch = new LinkedHashMap<>();
     private long added;
     private long repeated;
     private long withoutPrice;
     private long priceMoves;
     private long doubtCount;
     private long heldBack;
+
+    private record Change(Item before, Item after) {}
 
     /// Starts without changes.
     ///
@@ -112,10 +115,11 @@ final class ExpectedChanges {
         Availability availability = availability(after);
         if (!listed.put(after.sku(), availability)) {
             repeated++;
+            changedInBatch.computeIfPresent(after.sku(), (_, first) -> new Change(first.before(), after));
         } else if (before == null) {
             added++;
         } else {
-            differences.record(before, after);
+            changedInBatch.put(after.sku(), new Change(before, after));
         }
         if (availability != Availability.ON_SALE) {
             firstGoods.remove(after.sku());
@@ -134,12 +138,19 @@ final class ExpectedChanges {
                     .filter(code -> Codes.isCode(code) && !(dropsShortCodes && Codes.isShort(code)))
                     .forEach(code -> skuByNewBarcode.putIfAbsent(Codes.key(code), after.sku()));
         }
-        if (before != null && isLargeChange(before.regularPrice(), after.regularPrice())) {
-            priceMoves++;
-            if (prices.size() < PRICES_SHOWN) {
-                prices.add(new PriceMove(after.sku(), after.name(), before.regularPrice(), after.regularPrice()));
+    }
+
+    /// Compares each stored item of the batch with its last line.
+    void endBatch() {
+        for (Change change : changedInBatch.values()) {
+            Money before = change.before().regularPrice();
+            Item after = change.after();
+            differences.record(change.before(), after);
+            if (isLargeChange(before, after.regularPrice()) && priceMoves++ < PRICES_SHOWN) {
+                prices.add(new PriceMove(after.sku(), after.name(), before, after.regularPrice()));
             }
         }
+        changedInBatch.clear();
     }
 
     private Availability availability(Item item) {

@@ -402,6 +402,7 @@ public class ImportItems {
             }
             decisions.add(decision);
         }
+        changes.endBatch();
         return decisions;
     }
 

@@ -26,7 +26,12 @@ final class KeptCorrections {
 
     /// A field of an item, as a row states it and as it is stored. Both return null for none.
     private record Field(
-            String name, Function<ItemSetting, @Nullable Object> listed, Function<Item, @Nullable Object> stored) {}
+            String name, Function<ItemSetting, @Nullable Object> listed, Function<Item, @Nullable Object> stored) {
+
+        String textOf(Item item) {
+            return Objects.toString(stored.apply(item), "");
+        }
+    }
 
     private static final List<Field> FIELDS = List.of(
             new Field("name", GoodsNames::of, Item::name),
@@ -138,14 +143,22 @@ final class KeptCorrections {
         }
         Set<String> changes = earlier.changes(
                 item.sku(), item.name(), listed, field -> kept.contains(field.substring(prefix.length())));
-        kept.removeIf(field -> changes.contains(prefix + field));
+        FIELDS.stream()
+                .filter(field -> changes.contains(prefix + field.name()) && !isFromOtherBatch(field, listed, item))
+                .forEach(field -> kept.remove(field.name()));
         return row.without(kept);
+    }
+
+    /// An item with rows in two batches would otherwise get something new from each of them, in every import.
+    private boolean isFromOtherBatch(Field field, Map<String, String> listed, Item item) {
+        String name = prefix + field.name();
+        return earlier.saidBesides(item.sku(), name, Objects.requireNonNull(listed.get(name)), field.textOf(item));
     }
 
     /// Whether the file contradicts a value that a person may have chosen.
     private boolean isContradicted(Field field, @Nullable String listed, ItemSetting row, Item item) {
         Object stored = field.stored().apply(item);
-        if (listed == null || listed.equals(Objects.toString(stored, ""))) {
+        if (listed == null || listed.equals(field.textOf(item))) {
             return false;
         }
         boolean mayBeChosen = earlier.knows(item.sku()) || !(stored == null || stored.equals(0));
@@ -176,8 +189,7 @@ final class KeptCorrections {
     /// A later file with more columns, such as an export, says nothing new by the values that the item has now.
     private Map<String, String> withOtherFields(Map<String, String> listed, Item item) {
         Map<String, String> all = new HashMap<>(listed);
-        FIELDS.forEach(field -> all.putIfAbsent(
-                prefix + field.name(), Objects.toString(field.stored().apply(item), "")));
+        FIELDS.forEach(field -> all.putIfAbsent(prefix + field.name(), field.textOf(item)));
         return all;
     }
 }

@@ -451,8 +451,7 @@ final class LineFields {
         return new Money(wholeNumber("price", amount, HIGHEST_PRICE), currency);
     }
 
-    /// Whether a price has more decimals than its till shows. Three may instead be a misread group of thousands, but
-    /// not
+    /// Whether a price has more decimals than its till shows. Three may instead be a misread group of thousands, except
     /// in a workbook's numeric cell, which gets a fourth decimal wherever that is possible.
     private boolean isCalculated(BigDecimal price) {
         if (importOptions.priceUnit() != MoneyUnit.MAJOR) {
