@@ -1794,6 +1794,7 @@ components:
         merged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: 'Number of lines that matched an existing outlet, or one that another line of the file added.'}
         moved: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of the `merged` lines that moved their outlet to a corrected location.}
         unchanged: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of lines that contained no new information.}
+        unreadHours: {type: integer, format: int32, minimum: 0, maximum: 10000000, description: Number of lines whose opening hours were not understood and are left out. Only in the response to the upload.}
         ignoredColumns: {type: array, maxItems: 200, items: {type: string}, description: Columns of the file that were not read.}
         reading: {$ref: '#/components/schemas/TableReading'}
         questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: What the file leaves open. Only in the response to the upload.}

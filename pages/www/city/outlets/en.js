@@ -42,6 +42,7 @@ export default {
   merged: 'Merged with another row or a known outlet',
   movedCount: 'Of these, moved',
   unchanged: 'Unchanged',
+  unreadHours: count => `The opening hours in ${many(count, 'line', 'lines')} cannot be read, and will be left out.`,
   lineCount: count => `The file has ${many(count, 'line', 'lines')}`,
   takeIn: 'Import',
   readAt: (lines, day, time) => `${many(lines, 'line', 'lines')}, imported on ${day} at ${time}`,

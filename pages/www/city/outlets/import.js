@@ -82,6 +82,7 @@ const filePart = importCard({
     ),
   count: ({ taken, review }) => taken + review,
   changes: dryRun => texts.lineCount(dryRun.lines),
+  detail: ({ unreadHours }) => (unreadHours ? texts.unreadHours(unreadHours) : ''),
   settings: (_, shown) => (shown ? counts(shown) : nothing),
   importText: () => texts.takeIn,
 });

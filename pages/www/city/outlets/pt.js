@@ -44,6 +44,7 @@ export default {
   merged: 'Juntos a outra linha ou a um já existente',
   movedCount: 'Destes, deslocados',
   unchanged: 'Sem alterações',
+  unreadHours: count => `O horário de ${many(count, 'linha', 'linhas')} não é legível e não será importado.`,
   lineCount: count => `O ficheiro tem ${many(count, 'linha', 'linhas')}`,
   takeIn: 'Importar',
   readAt: (lines, day, time) => `${many(lines, 'linha importada', 'linhas importadas')} a ${day}, às ${time}`,

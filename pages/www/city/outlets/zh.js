@@ -40,6 +40,7 @@ export default {
   merged: '与其他行或已有网点合并',
   movedCount: '其中更正了位置',
   unchanged: '无变化',
+  unreadHours: (/** @type {number} */ count) => `有 ${count} 行的营业时间无法识别，导入时将留空。`,
   lineCount: (/** @type {number} */ count) => `文件共 ${count} 行`,
   takeIn: '导入',
   readAt: (/** @type {number} */ lines, /** @type {string} */ day, /** @type {string} */ time) =>

@@ -94,6 +94,15 @@ class FileImportsIT extends CityTestBase {
     }
 
     @Test
+    void aDryRunCountsTheHoursThatItWouldLeaveOut() {
+        String file =
+                "name;shop;opening_hours;lat;lon\nA;butcher;ask Zé;30,25;120,71\nB;butcher;08:00-20:00;30,26;120,72\n";
+
+        assertThat(post("/v1/outlet-imports?datum=wgs84&trial=true", file).text("/unreadHours"))
+                .isEqualTo("1");
+    }
+
+    @Test
     void anOutletGetsItsWeeklyHours() {
         String file = "name;shop;opening_hours;lat;lon\nTalho Zé;butcher;Mo-Fr 08:00-20:00;30,251;120,711\n";
 

@@ -12,6 +12,7 @@ import io.yike.city.imports.OutletImports.Verdict;
 import io.yike.city.outlets.Outlet;
 import io.yike.city.outlets.Outlets;
 import io.yike.city.register.Entry;
+import io.yike.city.register.Flaw;
 import io.yike.city.register.Register;
 import io.yike.city.rules.Rulebooks;
 import io.yike.city.wire.Places;
@@ -110,6 +111,7 @@ class OutletImportsController implements OutletImportsApi {
             return new ImportWithResponse(
                     imported,
                     json(imported.summary())
+                            .unreadHours(register.count(Flaw.HOURS_UNKNOWN))
                             .reading(TableReadings.json(file.table().reading()))
                             .questions(TableReadings.json(file.questions().list())));
         });

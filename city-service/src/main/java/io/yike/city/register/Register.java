@@ -210,6 +210,11 @@ public record Register(List<Line> lines, List<String> ignored) {
         return new Register(List.copyOf(lines), file.table().ignored());
     }
 
+    /// Counts the lines that have a flaw.
+    public int count(Flaw flaw) {
+        return (int) lines.stream().filter(line -> line.flaws().contains(flaw)).count();
+    }
+
     private static Map<String, String> sample(Entry entry) {
         return PlaceList.sample(
                 entry.place(),
