@@ -11,7 +11,8 @@ const listeners = new Set();
 /** @param {() => void} listener also called while the page is hidden */
 export const onWake = listener => listeners.add(listener);
 
-const wake = () => {
+/** Makes the page load its data again. */
+export const wake = () => {
   for (const listener of listeners) listener();
 };
 

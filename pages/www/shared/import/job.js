@@ -1,7 +1,8 @@
 /// Follows an import while it runs, also after a lost connection or a reload of the page.
 import { ApiError, UnavailableError, requestJson, sleep } from '../api.js';
-import { UserError } from '../i18n.js';
+import { UserError, commonTexts } from '../i18n.js';
 import { html, redraw, showToast } from '../render.js';
+import { wake } from '../wake.js';
 import { texts } from './texts.js';
 
 /** @typedef {{state: string, done: number, total: number, summary?: object}} JobState */
@@ -21,6 +22,8 @@ export class Job {
     /** @type {JobState} its state is `absent` if the service has no such job, and `unknown` without a connection */
     this.found = { state: 'unknown', done: 0, total: 0 };
     this.isFollowed = true;
+    this.isSaving = false;
+    this.isOffline = false;
   }
 
   async poll() {
@@ -31,6 +34,7 @@ export class Job {
       ...this.found,
       state: failure instanceof ApiError ? 'absent' : 'unknown',
     }));
+    this.isOffline = this.found.state === 'unknown';
     redraw();
   }
 
@@ -72,14 +76,16 @@ export class Job {
    * @param {() => Promise<Result>} send
    */
   runRemembered(send) {
+    this.isSaving = true;
     sessionStorage.setItem(STORAGE_KEY, JSON.stringify(this.request));
     return this.run(send).finally(() => sessionStorage.removeItem(STORAGE_KEY));
   }
 
   text() {
     const { done, total } = this.found;
-    const { fileName } = this.request;
-    return done ? texts.progress(fileName, done, total) : texts.reading(fileName);
+    const activity = (this.isSaving ? texts.importing : texts.reading)(this.request.fileName);
+    if (this.isOffline) return commonTexts.lineLost;
+    return done ? texts.progress(activity, done, total) : activity;
   }
 
   view() {
@@ -92,7 +98,9 @@ export class Job {
 /** @param {Job['request']} request */
 async function resume({ service, key, fileName }) {
   const job = new Job(service, key, fileName);
+  job.isSaving = true;
   await job.waitForEnd(() => showToast(job.text()));
+  wake();
   showToast((job.found.state === 'finished' ? texts.finished : texts.stopped)(fileName));
   if (sessionStorage.getItem(STORAGE_KEY)?.includes(key)) sessionStorage.removeItem(STORAGE_KEY);
 }

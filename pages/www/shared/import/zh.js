@@ -1,6 +1,6 @@
 /// Texts that all imports share, in Chinese.
 export default {
-  reading: (/** @type {string} */ file) => `正在读 ${file}`,
+  reading: (/** @type {string} */ file) => `正在读取 ${file}`,
   samples: '读到的内容',
   nothingUsable: '还没有能导入的行。请核对每一列是什么。',
   ignored: (/** @type {string[]} */ columns) => `没有用到的列：${columns.join('、')}`,
@@ -203,8 +203,9 @@ export default {
   },
   stopped: (/** @type {string} */ file) => `${file} 没有导入完。请重新导入，不会重复添加。`,
   finished: (/** @type {string} */ file) => `${file} 已导入。`,
-  progress: (/** @type {string} */ file, /** @type {number} */ done, /** @type {number} */ total) =>
-    `正在读取 ${file}：${total ? `${done} / ${total}` : `${done} 行`}`,
+  importing: (/** @type {string} */ file) => `正在导入 ${file}`,
+  progress: (/** @type {string} */ activity, /** @type {number} */ done, /** @type {number} */ total) =>
+    `${activity}：${total ? `${done} / ${total}` : `${done} 行`}`,
   change: '修改',
   startAgain: '重新开始',
   degrees: '经纬度',

@@ -151,7 +151,7 @@ class ImportPageTest extends PageTest {
 
         choose(page.locator("main"));
         press(page, "Import 5 spaces");
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("2 of 5");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Importing file.csv: 2 of 5");
         screenshot(page, "import-progress");
         job.set("{'state': 'stopped', 'done': 3, 'total': 5}");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("did not finish");
@@ -183,15 +183,32 @@ class ImportPageTest extends PageTest {
     }
 
     @Test
+    void stockIsIgnoredAgainOnlyIfTheNextFileRaisesTheQuestion() {
+        Page page = browsers.open(platform.uri() + "/store/#/stock", 390, "en");
+        String result = "{\"id\": \"1\", \"accepted\": 4, \"rejected\": 0, \"reading\": %s, \"questions\": [%s]}";
+        String reading = reading("", "{\"heading\": \"Stock\"}", "{}");
+        earlierImports = result.formatted(reading, """
+                {"parameter": "uncounted", "answer": "all", "options": [{"value": "missing"}, {"value": "all"}]}""");
+        respondToItemImports(_ -> result.formatted(reading, ""));
+
+        choose(page.locator("main"));
+        press(page, "Import 4 items");
+
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        assertThat(uploads.getLast()).contains("/imports?", "uncounted=missing");
+    }
+
+    @Test
     void aRegisterShowsItsNamesBeforeTheImport() {
         Page page = outlets("register");
         respond("/v1/outlet-imports", _ -> """
                 {"importId": "1", "lines": 1, "taken": 1, "review": 0, "refused": 0, "added": 1, "merged": 0,
-                 "unchanged": 0, "reading": %s}""".formatted(reading("", "", "{\"name\": \"Farmácia São João\"}")));
+                 "unchanged": 0, "unreadHours": 1, "reading": %s}""".formatted(reading("", "", "{\"name\": \"Farmácia São João\"}")));
         Locator card = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Import a register"));
 
         choose(card);
         assertThat(card).containsText("Farmácia São João");
+        assertThat(card).containsText("The opening hours in 1 line cannot be read");
         press(page, "Import");
 
         assertThat(card).not().containsText("Farmácia São João");
