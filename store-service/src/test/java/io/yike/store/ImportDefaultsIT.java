@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -113,23 +115,64 @@ class ImportDefaultsIT {
         assertThat(upload("?existing=keep", rows).text("/errors/0/code")).isEqualTo("other_goods");
         assertThat(shelf()).containsExactly("X1 Olive oil 6000 true", "X2 Bread 300 true");
 
-        upload("?existing=replace", rows);
+        assertThat(upload("", rows).text("/errors/0/code"))
+                .as("the next morning")
+                .isEqualTo("other_goods");
+
+        edit("X1", Map.of("name", "Chewing gum"));
+        upload("", rows);
         assertThat(shelf()).containsExactly("X1 Chewing gum 200 true", "X2 Bread 300 true");
     }
 
     @Test
-    void keepsACorrectionWhenAnItemHasRowsInTwoBatches() {
-        String others = IntStream.range(0, 5_000)
+    void replacingAnItemGivesItsNumberToOtherGoods() {
+        Map<String, Object> price = Map.of("amount", 6000, "currency", "CNY");
+        city.pos(store).put("/v1/stores/" + store + "/items/X1", Map.of("name", "Olive oil", "price", price));
+
+        upload("?existing=replace", "sku,name,price,onHand/X1,Chewing gum,2.00,50");
+
+        assertThat(shelf()).containsExactly("X1 Chewing gum 200 true");
+    }
+
+    /// Three rows of one item, each in another batch.
+    private static String oilInThreeBatches() {
+        IntFunction<String> others = first -> IntStream.range(first, first + 5_000)
                 .mapToObj(i -> "/x" + i * 2 + ",Tea,3.50,Tea")
                 .collect(Collectors.joining());
-        String rows = "sku,name,price,category/oil,Oil,9.00,Oils" + others + "/oil,Oil,9.00,Pantry";
+        return "sku,name,price,category/oil,Oil,3.00,Oils" + others.apply(0) + "/oil,Oil,8.00,Offers"
+                + others.apply(5_000) + "/oil,Oil,9.00,Pantry";
+    }
+
+    @Test
+    void onlyTheLastRowOfAnItemCountsAcrossBatches() {
+        String rows = oilInThreeBatches();
         upload("", rows);
-        edit("oil", Map.of("category", "Cooking"));
+        assertThat(city.item(store, "oil").path("category").asString()).isEqualTo("Pantry");
+        assertThat(preview(rows).text("/changes/differences/changed")).isEqualTo("0");
+        edit("oil", Map.of("category", "Oils"));
 
         upload("", rows);
-        upload("", rows);
 
-        assertThat(city.item(store, "oil").path("category").asString()).isEqualTo("Cooking");
+        assertThat(city.item(store, "oil").path("category").asString()).isEqualTo("Oils");
+    }
+
+    @Test
+    void keepsAnItemThatHasRowsInSeveralBatches() {
+        Map<String, Object> price = Map.of("amount", 900, "currency", "CNY");
+        city.pos(store)
+                .put("/v1/stores/" + store + "/items/oil", Map.of("name", "Oil", "price", price, "category", "Mine"));
+
+        upload("?existing=keep", oilInThreeBatches());
+
+        assertThat(city.item(store, "oil").path("category").asString()).isEqualTo("Mine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5449000000996.0", "\"5,449,000,000,996\"", "5 449 000 000 996"})
+    void readsABarcodeThatWasWrittenAsANumber(String cell) {
+        upload("", "sku,name,price,barcode/cola,Cola,1.50," + cell);
+
+        assertThat(city.item(store, "cola").path("barcode").asString()).isEqualTo("5449000000996");
     }
 
     @Test
@@ -148,11 +191,7 @@ class ImportDefaultsIT {
         String rows = "sku,name,price/tea,Tea,1.50/tea,Tea,3.50/oil,Oil,9.00";
         upload("", rows);
 
-        ApiResponse preview = city.pos(store)
-                .post(
-                        "/v1/stores/" + store + "/import-trials",
-                        (rows + "/oil,Oil,9.50").replace('/', '\n'),
-                        "text/csv");
+        ApiResponse preview = preview(rows + "/oil,Oil,9.50");
 
         assertThat(preview.text("/changes/differences/changed")).isEqualTo("1");
         assertThat(preview.text("/changes/differences/first/0/sku")).isEqualTo("oil");
@@ -268,6 +307,10 @@ class ImportDefaultsIT {
                         .collect(Collectors.joining(" ")))
                 .sorted()
                 .toList();
+    }
+
+    private ApiResponse preview(String rows) {
+        return city.pos(store).post("/v1/stores/" + store + "/import-trials", rows.replace('/', '\n'), "text/csv");
     }
 
     /// @param rows separated by slashes

@@ -38,6 +38,7 @@ final class ExpectedChanges {
     private final StoreRules rules;
     private final Instant now;
     private final boolean dropsShortCodes;
+    private final LaterRows laterRows;
     private final ListedItems listed = new ListedItems();
     private final NewCategories categories = new NewCategories();
     private final List<PriceMove> prices = new ArrayList<>();
@@ -46,7 +47,7 @@ final class ExpectedChanges {
     private final List<ImportDoubt> doubtfulNames = new ArrayList<>();
     private final List<ImportDoubt> heldLines = new ArrayList<>();
     private final ItemDifferences differences = new ItemDifferences();
-    private final Map<String, Change> changedInBatch = new LinkedHashMap<>();
+    private final Map<String, Change> unfinished = new LinkedHashMap<>();
     private long added;
     private long repeated;
     private long withoutPrice;
@@ -59,7 +60,8 @@ final class ExpectedChanges {
     /// Starts without changes.
     ///
     /// @param dropsShortCodes whether [ShortCodes] settles the clashes of the file's short codes
-    ExpectedChanges(Store store, StoreRules rules, Instant now, boolean dropsShortCodes) {
+    ExpectedChanges(Store store, StoreRules rules, Instant now, boolean dropsShortCodes, LaterRows laterRows) {
+        this.laterRows = laterRows;
         this.dropsShortCodes = dropsShortCodes;
         this.store = store;
         this.rules = rules;
@@ -115,11 +117,11 @@ final class ExpectedChanges {
         Availability availability = availability(after);
         if (!listed.put(after.sku(), availability)) {
             repeated++;
-            changedInBatch.computeIfPresent(after.sku(), (_, first) -> new Change(first.before(), after));
+            unfinished.computeIfPresent(after.sku(), (_, first) -> new Change(first.before(), after));
         } else if (before == null) {
             added++;
         } else {
-            changedInBatch.put(after.sku(), new Change(before, after));
+            unfinished.put(after.sku(), new Change(before, after));
         }
         if (availability != Availability.ON_SALE) {
             firstGoods.remove(after.sku());
@@ -140,17 +142,24 @@ final class ExpectedChanges {
         }
     }
 
-    /// Compares each stored item of the batch with its last line.
+    /// Compares the stored items whose last row has been read.
     void endBatch() {
-        for (Change change : changedInBatch.values()) {
-            Money before = change.before().regularPrice();
-            Item after = change.after();
-            differences.record(change.before(), after);
-            if (isLargeChange(before, after.regularPrice()) && priceMoves++ < PRICES_SHOWN) {
-                prices.add(new PriceMove(after.sku(), after.name(), before, after.regularPrice()));
+        for (Change change : List.copyOf(unfinished.values())) {
+            if (!ItemDifferences.differ(change.before(), change.after())
+                    || laterRows.find(change.after().sku()).isEmpty()) {
+                compare(change);
+                unfinished.remove(change.after().sku());
             }
         }
-        changedInBatch.clear();
+    }
+
+    private void compare(Change change) {
+        Money before = change.before().regularPrice();
+        Item after = change.after();
+        differences.record(change.before(), after);
+        if (isLargeChange(before, after.regularPrice()) && priceMoves++ < PRICES_SHOWN) {
+            prices.add(new PriceMove(after.sku(), after.name(), before, after.regularPrice()));
+        }
     }
 
     private Availability availability(Item item) {

@@ -188,18 +188,20 @@ public class ImportItems {
     /// Compares all lines with the store's items. Each batch has its own transaction, so an import must find a missing
     /// answer before it begins.
     public void raiseQuestions(UUID storeId, ImportLines lines, ImportMode mode) throws IOException {
-        KeptCorrections corrections = correctionsOf(storeId, mode);
+        LaterRows laterRows = new LaterRows(lines);
+        KeptCorrections corrections = correctionsOf(storeId, mode, laterRows);
         MemoryBudget.Holding batchMemory = MemoryBudget.holding();
         List<Line> batch = readBatch(lines, mode, batchMemory);
         for (boolean isFirst = true; !batch.isEmpty(); isFirst = false) {
+            laterRows.beginBatch(batch.size(), isLast(batch));
             matchRows.match(storeId, batch, lines.numbering(), isFirst && isLast(batch), corrections);
             batch = readBatch(lines, mode, batchMemory);
         }
     }
 
-    private KeptCorrections correctionsOf(UUID storeId, ImportMode mode) {
+    private KeptCorrections correctionsOf(UUID storeId, ImportMode mode, LaterRows laterRows) {
         return new KeptCorrections(
-                lists.earlier(KeptCorrections.listOf(storeId), mode.questions()), mode.isCatalogue());
+                lists.earlier(KeptCorrections.listOf(storeId), mode.questions()), laterRows, mode.isCatalogue());
     }
 
     /// Reads the next lines, which take the place of the last batch in `memory`.
@@ -236,17 +238,22 @@ public class ImportItems {
     public Optional<ItemImport> read(Store store, ItemImport started, ImportLines lines, GoodsRequest request)
             throws IOException {
         ImportMode mode = request.mode();
+        LaterRows laterRows = new LaterRows(lines);
         ExpectedChanges changes = new ExpectedChanges(
-                store, restricted.rulesOf(store.id()), clock.instant(), lines.numbering() != Numbering.PROGRAM);
-        Run run = new Run(lines, request.review(), mode, changes, correctionsOf(store.id(), mode));
+                store,
+                restricted.rulesOf(store.id()),
+                clock.instant(),
+                lines.numbering() != Numbering.PROGRAM,
+                laterRows);
+        Run run = new Run(lines, request.review(), mode, changes, correctionsOf(store.id(), mode, laterRows));
         boolean drops = mode.dropsAbsent() && !started.isDryRun();
         MemoryBudget.Holding batchMemory = MemoryBudget.holding();
         ItemImport progress = started;
         try {
             while (progress.state() == State.RUNNING) {
                 List<Line> batch = readBatch(lines, mode, batchMemory);
-                // The import finishes only after it has dropped the items, so that a retry after a crash drops them
-                // too.
+                laterRows.beginBatch(batch.size(), isLast(batch));
+                // The import finishes only after it has dropped the items, so that a retry drops them too.
                 if (drops && batch.isEmpty()) {
                     dropAbsent(progress, changes);
                 }

@@ -5,6 +5,7 @@ import io.yike.store.inventory.ItemSetting;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The lines of an import file, read one at a time.
@@ -31,6 +32,10 @@ public interface ImportLines extends Closeable {
 
     /// Returns the next line that is not empty, or null at the end of the file.
     @Nullable Line next() throws IOException;
+
+    /// Passes all lines of a table to the consumer, without a trace in the report. A program's lines simply apply in
+    /// their order, so it passes none of those.
+    default void readAgain(Consumer<Line> consumer) throws IOException {}
 
     /// One line of the import.
     sealed interface Line {

@@ -68,7 +68,7 @@ public final class ItemDifferences {
                         ? after.stock().shortage()
                         : 0,
                 shortOfCount(before, after));
-        if (!difference.before().equals(difference.after()) || !details(before).equals(details(after))) {
+        if (differ(before, after)) {
             changed++;
             List<Difference> list = difference.shortForOrders() + difference.shortOfCount() > 0
                     ? leftShort
@@ -77,6 +77,10 @@ public final class ItemDifferences {
                 list.add(difference);
             }
         }
+    }
+
+    static boolean differ(Item before, Item after) {
+        return !Shown.of(before).equals(Shown.of(after)) || !details(before).equals(details(after));
     }
 
     /// Goods that were counted for a group buy without orders look like a delivery that the till has sold since.

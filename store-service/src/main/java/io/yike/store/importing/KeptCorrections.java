@@ -26,12 +26,7 @@ final class KeptCorrections {
 
     /// A field of an item, as a row states it and as it is stored. Both return null for none.
     private record Field(
-            String name, Function<ItemSetting, @Nullable Object> listed, Function<Item, @Nullable Object> stored) {
-
-        String textOf(Item item) {
-            return Objects.toString(stored.apply(item), "");
-        }
-    }
+            String name, Function<ItemSetting, @Nullable Object> listed, Function<Item, @Nullable Object> stored) {}
 
     private static final List<Field> FIELDS = List.of(
             new Field("name", GoodsNames::of, Item::name),
@@ -73,7 +68,11 @@ final class KeptCorrections {
             text("details", Presentation::details),
             text("secondDetails", Presentation::secondDetails));
 
+    /// Takes the place of a field for the name of the other goods that a row was not allowed to put under a number.
+    private static final String REFUSED_GOODS = "refused goods";
+
     private final EarlierImports earlier;
+    private final LaterRows laterRows;
 
     /// Precedes the fields' names. A branch's own file and its chain's catalogue may always differ, and neither says
     /// something new by that.
@@ -82,8 +81,9 @@ final class KeptCorrections {
     /// What the rows of the current batch say, by their SKU. Of several rows, the last counts.
     private final Map<String, Map<String, String>> listedBySku = new HashMap<>();
 
-    KeptCorrections(EarlierImports earlier, boolean isCatalogue) {
+    KeptCorrections(EarlierImports earlier, LaterRows laterRows, boolean isCatalogue) {
         this.earlier = earlier;
+        this.laterRows = laterRows;
         this.prefix = isCatalogue ? "catalogue " : "";
     }
 
@@ -108,9 +108,20 @@ final class KeptCorrections {
         return earlier.loadAll().recordsBy(prefix + "name");
     }
 
-    /// Whether an import has set the item of a row of the current batch.
-    boolean knows(String sku) {
-        return earlier.knows(sku);
+    /// Whether an import has set the item of a row of the current batch, and did not refuse the row's goods.
+    boolean knows(ItemSetting row) {
+        return earlier.knows(row.sku()) && !wasRefused(row);
+    }
+
+    private boolean wasRefused(ItemSetting row) {
+        String name = GoodsNames.of(row);
+        return name != null && earlier.said(row.sku(), REFUSED_GOODS, name);
+    }
+
+    /// Notes that the store keeps its item instead of the row's goods, so that the next file needs no answer.
+    void refuse(ItemSetting row, Item item) {
+        earlier.remember(
+                item.sku(), withOtherFields(Map.of(REFUSED_GOODS, Objects.requireNonNull(GoodsNames.of(row))), item));
     }
 
     /// Returns a batch's rows without the values that must not apply.
@@ -120,16 +131,38 @@ final class KeptCorrections {
     List<ItemSetting> filter(List<ItemSetting> rows, Map<String, Item> stored) {
         earlier.loadOnly(stored.values().stream().map(Item::sku).toList());
         listedBySku.clear();
-        for (ItemSetting row : rows) {
-            Map<String, String> listed = listedBySku.computeIfAbsent(row.sku(), _ -> new HashMap<>());
-            FIELDS.forEach(field -> Optional.ofNullable(field.listed().apply(row))
-                    .ifPresent(value -> listed.put(prefix + field.name(), value.toString())));
-        }
-        return rows.stream()
+        List<ItemSetting> counting = rows.stream()
+                .map(row -> stored.containsKey(row.sku()) ? withoutLaterValues(row) : row)
+                .toList();
+        counting.forEach(row ->
+                listedBySku.computeIfAbsent(row.sku(), _ -> new HashMap<>()).putAll(valuesOf(row)));
+        return counting.stream()
                 .map(row -> Optional.ofNullable(stored.get(row.sku()))
                         .map(item -> filter(row, item))
                         .orElse(row))
                 .toList();
+    }
+
+    private Map<String, String> valuesOf(ItemSetting row) {
+        Map<String, String> values = new HashMap<>();
+        FIELDS.forEach(field -> Optional.ofNullable(field.listed().apply(row))
+                .ifPresent(value -> values.put(prefix + field.name(), value.toString())));
+        return values;
+    }
+
+    /// Two rows of an item in different batches would otherwise each say something new, in every import.
+    private ItemSetting withoutLaterValues(ItemSetting row) {
+        if (valuesOf(row).entrySet().stream()
+                .allMatch(each -> earlier.said(row.sku(), each.getKey(), each.getValue()))) {
+            return row;
+        }
+        return laterRows
+                .find(row.sku())
+                .map(last -> row.without(FIELDS.stream()
+                        .filter(field -> field.listed().apply(last) != null)
+                        .map(Field::name)
+                        .collect(Collectors.toSet())))
+                .orElse(row);
     }
 
     private ItemSetting filter(ItemSetting row, Item item) {
@@ -138,27 +171,19 @@ final class KeptCorrections {
                 .filter(field -> isContradicted(field, listed.get(prefix + field.name()), row, item))
                 .map(Field::name)
                 .collect(Collectors.toCollection(HashSet::new));
-        if (kept.isEmpty()) {
-            return row;
+        if (kept.isEmpty() || (kept.contains("name") && wasRefused(row))) {
+            return row.without(kept);
         }
         Set<String> changes = earlier.changes(
                 item.sku(), item.name(), listed, field -> kept.contains(field.substring(prefix.length())));
-        FIELDS.stream()
-                .filter(field -> changes.contains(prefix + field.name()) && !isFromOtherBatch(field, listed, item))
-                .forEach(field -> kept.remove(field.name()));
+        kept.removeIf(field -> changes.contains(prefix + field));
         return row.without(kept);
-    }
-
-    /// An item with rows in two batches would otherwise get something new from each of them, in every import.
-    private boolean isFromOtherBatch(Field field, Map<String, String> listed, Item item) {
-        String name = prefix + field.name();
-        return earlier.saidBesides(item.sku(), name, Objects.requireNonNull(listed.get(name)), field.textOf(item));
     }
 
     /// Whether the file contradicts a value that a person may have chosen.
     private boolean isContradicted(Field field, @Nullable String listed, ItemSetting row, Item item) {
         Object stored = field.stored().apply(item);
-        if (listed == null || listed.equals(field.textOf(item))) {
+        if (listed == null || listed.equals(Objects.toString(stored, ""))) {
             return false;
         }
         boolean mayBeChosen = earlier.knows(item.sku()) || !(stored == null || stored.equals(0));
@@ -189,7 +214,8 @@ final class KeptCorrections {
     /// A later file with more columns, such as an export, says nothing new by the values that the item has now.
     private Map<String, String> withOtherFields(Map<String, String> listed, Item item) {
         Map<String, String> all = new HashMap<>(listed);
-        FIELDS.forEach(field -> all.putIfAbsent(prefix + field.name(), field.textOf(item)));
+        FIELDS.forEach(field -> all.putIfAbsent(
+                prefix + field.name(), Objects.toString(field.stored().apply(item), "")));
         return all;
     }
 }

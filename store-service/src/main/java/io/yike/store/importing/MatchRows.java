@@ -9,6 +9,7 @@ import io.yike.store.inventory.ItemSetting.Identity;
 import io.yike.store.inventory.Items;
 import io.yike.store.inventory.domain.Item;
 import io.yike.store.ranking.Codes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -78,17 +79,23 @@ class MatchRows {
                 : listed;
         Map<String, String> names = names(storeId, rows);
         List<ItemSetting> whole = ShortCodes.separate(storeId, rows, names.keySet(), items, barcodes);
-        List<ItemSetting> kept = corrections.filter(whole, storedItems(storeId, whole, names.keySet()));
+        Map<String, Item> stored = storedItems(storeId, whole, names.keySet());
+        List<ItemSetting> kept = corrections.filter(whole, stored);
 
         // Only a name that an earlier file had is known to mean the same goods.
         List<ItemSetting> compared = IntStream.range(0, whole.size())
-                .mapToObj(i -> (corrections.knows(whole.get(i).sku()) ? kept : whole).get(i))
+                .mapToObj(i -> (corrections.knows(whole.get(i)) ? kept : whole).get(i))
                 .toList();
         List<ItemSetting> marked = ReusedNumbers.mark(storeId, compared, names, items);
-        return IntStream.range(0, lines.size())
-                .mapToObj(i -> decide(
-                        lines.get(i), whole.get(i), kept.get(i), marked.get(i).identity()))
-                .toList();
+        List<Line> decided = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            ItemSetting row = whole.get(i);
+            decided.add(decide(lines.get(i), row, kept.get(i), marked.get(i).identity()));
+            if (decided.getLast() instanceof Line.Invalid) {
+                corrections.refuse(row, Objects.requireNonNull(stored.get(row.sku())));
+            }
+        }
+        return decided;
     }
 
     /// Returns the line to apply. The corrections of an item do not apply to other goods that take its number.

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -40,10 +39,6 @@ public final class EarlierImports {
     private static final int BYTES_PER_ENTRY = 200;
     private static final int LONGEST_EXAMPLE = 80;
 
-    /// Takes the place of a field's hash for the [#run] that last changed a record's hashes.
-    private static final long CHANGED_BY = 0;
-
-    private final long run = ThreadLocalRandom.current().nextLong();
     private final JdbcClient jdbc;
     private final String list;
     private final FileQuestions questions;
@@ -53,8 +48,6 @@ public final class EarlierImports {
     /// Empty for a row whose record was erased.
     private final Map<UUID, Optional<String>> recordByRow = new HashMap<>();
 
-    /// Pairs of a field's hash and its value's. If two batches of one file gave the field different values, the other
-    /// value is under the complement of the field's hash.
     private final Map<String, byte[]> hashesByRecord = new HashMap<>();
     private final Map<UUID, String> unsavedRows = new HashMap<>();
     private final Map<String, byte[]> unsavedRecords = new HashMap<>();
@@ -138,14 +131,6 @@ public final class EarlierImports {
         return Objects.equals(unpack(recordId.toString()).get(nameHash(field)), shortHash(field + ' ' + value));
     }
 
-    /// Whether one file gave the field both this value and its last one, and the record has been corrected since.
-    ///
-    /// @param stored the record's value, written as a row would
-    public boolean saidBesides(Object recordId, String field, String value, String stored) {
-        return Objects.equals(unpack(recordId.toString()).get(~nameHash(field)), shortHash(field + ' ' + value))
-                && !said(recordId, field, stored);
-    }
-
     /// Returns the fields in which a row changes its record: those whose value in the file has changed since the last
     /// import. If no import has set the record, the user is asked.
     ///
@@ -190,17 +175,8 @@ public final class EarlierImports {
     public void remember(String id, Map<String, String> listed) {
         Map<Long, Long> before = unpack(id);
         Map<Long, Long> said = new HashMap<>(before);
-        boolean isRepeated = Objects.equals(before.get(CHANGED_BY), run);
-        listed.forEach((field, value) -> {
-            long hash = shortHash(field + ' ' + value);
-            long other = ~nameHash(field);
-            Long last = said.put(nameHash(field), hash);
-            if (last != null && last != hash) {
-                said.compute(other, (_, besides) -> isRepeated || Objects.equals(besides, hash) ? last : null);
-            }
-        });
+        listed.forEach((field, value) -> said.put(nameHash(field), shortHash(field + ' ' + value)));
         if (!knows(id) || !said.equals(before)) {
-            said.put(CHANGED_BY, run);
             ByteBuffer hashes = ByteBuffer.allocate(2 * Long.BYTES * said.size());
             said.forEach((field, value) -> hashes.putLong(field).putLong(value));
             unsavedRecords.put(id, hashes.array());

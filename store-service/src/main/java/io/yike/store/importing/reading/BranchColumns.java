@@ -86,7 +86,7 @@ final class BranchColumns implements Catalogue {
         ItemTable table = file.open(file.options()
                 .withPriceUnit(first.priceUnit())
                 .withAnswer("branch", Objects.requireNonNull(branchByStore.get(store.id()))));
-        return new StoreLines(table, table::next, table);
+        return new StoreLines(table, table::next, table::readAgain, table);
     }
 
     @Override

@@ -197,11 +197,15 @@ final class BranchRows implements Catalogue {
         if (!held.containsKey(store.id())) {
             holdFrom(store);
         }
-        Iterator<TableRow> rows =
-                merge(Objects.requireNonNull(held.remove(store.id())), store).iterator();
+        List<TableRow> own = merge(Objects.requireNonNull(held.remove(store.id())), store);
+        Iterator<TableRow> rows = own.iterator();
         Function<TableRow, Line> parser =
                 source.parser(store.id().equals(covered.getFirst().id()));
-        return new StoreLines(source.lines(), () -> rows.hasNext() ? parser.apply(rows.next()) : null, () -> {});
+        return new StoreLines(
+                source.lines(),
+                () -> rows.hasNext() ? parser.apply(rows.next()) : null,
+                consumer -> own.stream().map(source.parser(false)).forEach(consumer),
+                () -> {});
     }
 
     private void holdFrom(Store first) throws IOException {

@@ -135,6 +135,16 @@ public final class ItemTable implements ImportLines {
             }
             return;
         }
+        forEachRowAgain(consumer);
+    }
+
+    @Override
+    public void readAgain(Consumer<Line> consumer) throws IOException {
+        Function<TableRow, Line> parser = parser(false);
+        forEachRowAgain(row -> consumer.accept(parser.apply(row)));
+    }
+
+    private void forEachRowAgain(Consumer<TableRow> consumer) throws IOException {
         try (ListRows again = file.readAgain()) {
             for (TableRow row = again.next(); row != null; row = again.next()) {
                 if (rows.skipReason(row) == null) {

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,10 @@ final class LineFields {
     private static final Pattern SKU = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,63}");
     private static final Pattern PICTURE = Pattern.compile("https://\\S+|[A-Za-z0-9._/-]*");
     private static final Pattern BARCODE = Pattern.compile("[0-9]{4,14}");
+    /// Matches a barcode that a program has written as a number: `5449000000996.0`, `5,449,000,000,996`.
+    private static final Pattern AS_NUMBER =
+            Pattern.compile("([0-9]{4,14}|[0-9]{1,3}(?:[.,' \\u00A0\\u202F][0-9]{3}){2,4})(?:[.,]00?)?");
+
     private static final Pattern BETWEEN_BARCODES = Pattern.compile("[\\s,;|/、]+");
     /// Matches a manufacturer's barcode. Those of a store's own scale begin with 2.
     private static final Pattern PACKET_BARCODE = Pattern.compile("[013-9][0-9]{7,13}");
@@ -272,6 +277,10 @@ final class LineFields {
         String cell = fields.get(field);
         if (cell == null) {
             return List.of();
+        }
+        Matcher number = AS_NUMBER.matcher(cell);
+        if (!isDigits(cell) && number.matches()) {
+            cell = Objects.requireNonNull(number.group(1)).replaceAll("\\D", "");
         }
         List<String> barcodes = new ArrayList<>();
         for (String part : BETWEEN_BARCODES.split(code("barcode", cell), 0)) {
