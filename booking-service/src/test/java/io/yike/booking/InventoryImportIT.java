@@ -232,12 +232,21 @@ class InventoryImportIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ca. 20 or 30", "#DIV/0!", "#REF!", "#N/A"})
+    @ValueSource(strings = {"ca. 20 or 30", "#DIV/0!", "#REF!", "#N/A", "sob consulta", "####", "?"})
     void importsNoRoomForFreeBecauseItsPriceIsUnreadable(String price) {
         String file = "Room,Capacity,Price\nLoft,8," + price + "\n";
 
         assertThat(upload("rooms", file).text("/fields/0/field")).isEqualTo("pricePer");
         assertThat(reasons(upload("rooms?pricePer=hour&trial=true", file))).containsExactly("price_invalid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-", "Free", "gratuito", "免费"})
+    void importsARoomThatIsListedAsFree(String price) {
+        String file = "Room,Capacity,Price\nHall,80,20\nLoft,8," + price + "\n";
+
+        assertThat(upload("rooms?pricePer=hour&trial=true", file).text("/added"))
+                .isEqualTo("2");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.yike.tables.TableRow;
 import io.yike.tables.lists.ImportQuestion.Example;
 import io.yike.tables.lists.ImportQuestion.Option;
 import io.yike.tables.lists.ListFile;
+import io.yike.tables.lists.YesOrNo;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DayOfWeek;
@@ -29,6 +30,9 @@ final class ListedPrices {
 
     private static final BigDecimal HIGHEST = BigDecimal.valueOf(100_000_000);
     private static final Pattern ABOVE_ZERO = Pattern.compile("[1-9]");
+    private static final Pattern FREE = Pattern.compile(
+            "|[-–—/]|free(?: of charge)?|no (?:charge|cost|fee)|none|gr[aá]tis|gratuit[oa]|isent[oa]|sem custos?|免费|不收费|无",
+            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     private static final Set<DayOfWeek> WEEKEND = Set.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY);
 
     private final ListFile file;
@@ -49,6 +53,7 @@ final class ListedPrices {
         List<Example> examples = ListFile.examples(
                 file.rows().stream()
                         .filter(row -> ListFile.hasFailed(row, field)
+                                || hasWordsForPrice(row)
                                 || ABOVE_ZERO.matcher(ListFile.cell(row, field)).find()),
                 row -> row.fields().getOrDefault(field, ""));
         if (examples.isEmpty()) {
@@ -67,10 +72,17 @@ final class ListedPrices {
 
     /// Whether a cell that would be charged has a failed formula, or a number that is no amount in the city's currency.
     boolean isUnreadable(TableRow row) {
-        return chargedFields().stream()
-                .anyMatch(field -> ListFile.hasFailed(row, field)
-                        || (amount(row, field).isEmpty()
-                                && ListFile.cell(row, field).chars().anyMatch(Character::isDigit)));
+        return (!per.equals("none") && hasWordsForPrice(row))
+                || chargedFields().stream()
+                        .anyMatch(field -> ListFile.hasFailed(row, field)
+                                || (amount(row, field).isEmpty()
+                                        && ListFile.cell(row, field).chars().anyMatch(Character::isDigit)));
+    }
+
+    /// A price such as `on request` or `?` does not mean that the resource is free.
+    private static boolean hasWordsForPrice(TableRow row) {
+        String cell = row.fields().getOrDefault("price", "");
+        return cell.chars().noneMatch(Character::isDigit) && !FREE.matcher(cell).matches() && !YesOrNo.isNo(cell);
     }
 
     /// Whether the row has a weekend price, although only prices per hour or day can differ by weekday.
