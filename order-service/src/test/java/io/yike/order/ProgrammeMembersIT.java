@@ -407,6 +407,21 @@ class ProgrammeMembersIT extends ProgrammeJourney {
             assertThat(member(programmeId, "Rui Costa").has("removedAt")).isTrue();
         }
 
+        @Test
+        void asksOnlyOnceAboutARemovedMemberWhomNoFileHad() {
+            String rui = expect(201, client().post(members(programmeId), Map.of("name", "Rui Costa")))
+                    .text("/residentId");
+            expect(204, client().delete(members(programmeId) + "/" + rui));
+            String list = String.join("\n", lines());
+
+            assertThat(client().post(path(false), list, "text/csv").text("/fields/0/field"))
+                    .isEqualTo("existing");
+            expect(200, client().post(path(false) + "&existing=keep", list, "text/csv"));
+            expect(200, client().post(path(false), list, "text/csv"));
+
+            assertThat(member(programmeId, "Rui Costa").has("removedAt")).isTrue();
+        }
+
         @Override
         public List<String> values() {
             return List.of("7.50", "8.25");

@@ -176,7 +176,11 @@ public class ApplyMemberList {
         /// Returns the member's details afterwards; null if the member was erased or removed, and stays so.
         private @Nullable MemberDetails apply(ListedMember row, @Nullable Member before) {
             boolean isCurrent = before != null && before.isCurrent();
-            if (before == null ? earlier.wasErased(row.keys()) : !isCurrent && !returns(row, before)) {
+            if (before == null && earlier.wasErased(row.keys())) {
+                return null;
+            }
+            if (before != null && !isCurrent && !returns(row, before)) {
+                earlier.remember(row.keys(), before.id(), Map.of(LISTED, YES));
                 return null;
             }
             MemberDetails details = before != null && isCurrent
