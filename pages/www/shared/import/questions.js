@@ -34,6 +34,17 @@ const ASKED_EACH_TIME = ['rows', 'existing', 'knownNumber', 'newPhone', 'partial
 const headingsOf = ({ reading }) => reading?.columns.map(column => column.heading).join('\n') ?? '';
 
 /**
+ * Translates the names in `field: value · field: value`.
+ * @param {string} values
+ */
+const fieldsText = values =>
+  values.replace(/(?<=^| · )(?:catalogue )?(\w+): (true|false)?/g, (_, field, flag = '') => {
+    /** @type {Record<string, string>} */
+    const words = { ...common.fields, ...common.flags };
+    return `${words[field] ?? field}: ${words[flag] ?? flag}`;
+  });
+
+/**
  * Returns the first question that the draft has not answered.
  * @param {Result} dryRun
  * @param {Pick<Draft, 'choices'>} draft
@@ -120,7 +131,7 @@ export class Questions {
             @click=${() => draft.choose({ [question.parameter]: option.value })}
           >
             <b>${this.answerText(question, option.value)}</b>
-            ${option.examples.map(({ name, value }) => html`<small><span>${name}</span> <b>${(exampleText?.(question, option, value) ?? value) || '–'}</b></small>`)}
+            ${option.examples.map(({ name, value }) => html`<small><span>${name}</span> <b>${(question.parameter === 'existing' ? fieldsText(value) : (exampleText?.(question, option, value) ?? value)) || '–'}</b></small>`)}
           </button>`,
       )}
       ${otherAnswer?.(question, draft) ?? nothing}`;

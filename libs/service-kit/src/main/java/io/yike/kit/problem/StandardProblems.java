@@ -26,7 +26,7 @@ final class StandardProblems {
                 "malformed_request",
                 "The request is malformed",
                 null,
-                List.of(new FieldProblem("body", FieldCodes.MALFORMED, "is not valid JSON")),
+                List.of(new FieldProblem("body", FieldCodes.MALFORMED, "is empty, or is not valid JSON")),
                 null);
     }
 

@@ -127,7 +127,7 @@ public final class EarlierImports {
     }
 
     /// Whether the last import that had this field of the record gave it this value.
-    private boolean said(Object recordId, String field, String value) {
+    public boolean said(Object recordId, String field, String value) {
         return Objects.equals(unpack(recordId.toString()).get(nameHash(field)), shortHash(field + ' ' + value));
     }
 
@@ -146,7 +146,10 @@ public final class EarlierImports {
             return changes;
         }
         if (conflicts.size() < ExampleRows.SHOWN) {
-            String values = changes.stream().sorted().map(listed::get).collect(Collectors.joining(" · "));
+            String values = changes.stream()
+                    .sorted()
+                    .map(field -> field + ": " + listed.get(field))
+                    .collect(Collectors.joining(" · "));
             conflicts.add(new Example(Cells.cut(name, LONGEST_EXAMPLE), Cells.cut(values, LONGEST_EXAMPLE)));
             if (conflicts.size() == 1) {
                 ask();

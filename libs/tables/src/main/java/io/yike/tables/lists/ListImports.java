@@ -4,6 +4,7 @@ import io.yike.facts.CityFacts;
 import io.yike.kit.compute.LongComputation;
 import io.yike.kit.importjob.ImportJobs;
 import io.yike.kit.importjob.ImportProgress;
+import io.yike.kit.jdbc.StatementTimeout;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.wire.WireValues;
 import io.yike.memory.MemoryBudget.Work;
@@ -115,6 +116,7 @@ public class ListImports {
     }
 
     private <T> T save(ListFile file, String list, Saving<T> saving) throws IOException {
+        StatementTimeout.lift(jdbc);
         if (!file.isDryRun()) {
             jdbc.sql("SELECT pg_advisory_xact_lock(hashtextextended(:name, 0))")
                     .param("name", "import " + list)

@@ -106,7 +106,15 @@ class SavePoints {
                 .toList();
         if (point == null) {
             writes.newPoints.add(new RecyclingPoint(
-                    pointId, change.name(), null, site.place(), bins, OpeningHours.always(), clock.instant(), 1, null));
+                    pointId,
+                    change.name(),
+                    null,
+                    site.place(),
+                    bins,
+                    new OpeningHours(Map.of(), Map.of()),
+                    clock.instant(),
+                    1,
+                    null));
         } else {
             writes.edits.add(
                     new Points.Edit(pointId, point.version(), change.name(), point.secondName(), change.place()));
