@@ -42,9 +42,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Repository
 public class Resources {
 
-    /// The contract's limit for the blackouts in an edit.
-    private static final int MAX_BLACKOUTS = 100;
-
     private static final String COLUMNS = """
             select resource.*, rates::text as rate_list, blackouts::text as blackout_list,
                 resource.retired or (select facility.retired from facility where facility.id = facility_id) as is_retired,
@@ -412,28 +409,6 @@ public class Resources {
                         Boolean.parseBoolean(fields[2])))
                 .sorted(Comparator.comparing(Unit::code))
                 .toList();
-    }
-
-    /// Adds a blackout to the rooms among these resources, whose units the caller has locked.
-    ///
-    /// An edit must send all blackouts, so a room never gets more than an edit allows. The oldest past ones are
-    /// dropped, and a room that is full of future ones stays unchanged.
-    public void blockRooms(List<UUID> resourceIds, Span time, Instant now) {
-        jdbc.sql("""
-                        update resource set version = version + 1, blackouts = (
-                            select range_agg(span) from (
-                                select span from unnest(blackouts + tstzmultirange(tstzrange(:start, :end))) span
-                                order by span desc limit :most) latest)
-                        where id = any(:ids) and kind = 'room' and :most >= (
-                            select count(*) from unnest(blackouts + tstzmultirange(tstzrange(:start, :end))) span
-                            where upper(span) > :now)
-                        """)
-                .param("most", MAX_BLACKOUTS)
-                .param("now", Row.utc(now))
-                .param("ids", resourceIds.toArray(UUID[]::new))
-                .param("start", Row.utc(time.start()))
-                .param("end", Row.utc(time.end()))
-                .update();
     }
 
     /// Gives all tools of a facility these terms, or none.

@@ -441,8 +441,7 @@ public class Bookings {
     }
 
     /// Finds the borrower's first confirmed or requested booking of a resource that overlaps a time. The desk knows
-    /// an
-    /// account without a borrower's record only by the name on its booking.
+    /// an account without a borrower's record only by the name on its booking.
     public Optional<UUID> findReservation(Borrower borrower, UUID resourceId, Span time) {
         return jdbc.sql("""
                         select id from booking
@@ -452,7 +451,6 @@ public class Bookings {
                                     and not exists (select from member where borrower_since is not null
                                         and facility_id = booking.facility_id and resident_id = booking.resident_id))
                             and id in (select booking_id from claim
-
                                 where active and resource_id = :resourceId and blocked && tstzrange(:start, :end))
                         order by lower(during), id limit 1
                         """)

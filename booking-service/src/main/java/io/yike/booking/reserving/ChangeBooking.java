@@ -1,6 +1,6 @@
 package io.yike.booking.reserving;
 
-import io.yike.booking.facilities.Resources;
+import io.yike.booking.facilities.BlockRooms;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingEvent;
 import io.yike.booking.reserving.domain.BookingState;
@@ -40,7 +40,7 @@ public class ChangeBooking {
     private final ClaimUnits claimUnits;
     private final Visits visits;
     private final Clock clock;
-    private final Resources resources;
+    private final BlockRooms blockRooms;
 
     ChangeBooking(
             Bookings bookings,
@@ -50,7 +50,7 @@ public class ChangeBooking {
             ClaimUnits claimUnits,
             Visits visits,
             Clock clock,
-            Resources resources) {
+            BlockRooms blockRooms) {
         this.bookings = bookings;
         this.consequences = consequences;
         this.freedTimes = freedTimes;
@@ -58,7 +58,7 @@ public class ChangeBooking {
         this.claimUnits = claimUnits;
         this.visits = visits;
         this.clock = clock;
-        this.resources = resources;
+        this.blockRooms = blockRooms;
     }
 
     /// Locks the booking and applies the command in one transaction.
@@ -86,7 +86,7 @@ public class ChangeBooking {
             if (changed.state() instanceof BookingState.Cancelled(var _, var _, var why)
                     && why != null
                     && why.blocksRooms()) {
-                resources.blockRooms(
+                blockRooms.block(
                         changed.lines().stream().map(Booking.Line::resourceId).toList(),
                         changed.span(),
                         clock.instant());
