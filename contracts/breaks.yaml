@@ -60,3 +60,6 @@
     - POST /v1/pickup-quotes/items[]/photos[] has another pattern
     - POST /v1/stops/{stopId}/finish/photo is gone
     - PUT /v1/resources/{resourceId}/photos is gone
+- step: Check night rates and loans at the desk
+  contracts:
+    - GET /v1/residents/{residentId}/under-way 200/cashRefunds is gone

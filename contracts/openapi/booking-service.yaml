@@ -2640,7 +2640,7 @@ paths:
       summary: Hand out booked resources
       description: |-
         The keeper hands out the booked resources, and the booking is then in use. The request can name units that replace the planned ones. If it names some and no others are free, or with `onlyNamed`, fewer go out and the fee falls by their share. Repeating the request returns the same response.
-        More than an hour before the start, the booking starts now at no extra charge, if its room or units are free until then.
+        More than an hour before the start, the booking starts now at no extra charge, if its room or units are free until then. Its end stays.
         A `no_show` is revived if its time is not over and its room or units are free, or if `happenedAt` is before the no-show deadline. It is then in use, its fee is charged once, and it does not count against the resident. Its deposit was released, and is held again only with `cashReceived`.
         For a visit, this records the arrival. The caller must be the assigned worker, and must send the `code` if the booking has `visit.needsCode`. An operator needs neither.
       requestBody:
@@ -3214,7 +3214,7 @@ paths:
       x-complete: true
       summary: List a resident's active bookings and holds
       description: |-
-        Internal, role `service`; the gateway does not route it. Returns what blocks the resident's erasure: bookings that are in use or overdue, and locker cells that hold something for the resident. Also returns what the erasure would cost the resident.
+        Internal, role `service`; the gateway does not route it. Returns what blocks the resident's erasure: bookings that are in use or overdue, locker cells that hold something for the resident, and cash that a facility has to pay back. Also returns what the erasure would cost the resident.
       responses:
         '200':
           description: All active bookings and holds; empty if there are none.
@@ -5830,16 +5830,15 @@ components:
       type: object
       required: [what, id]
       properties:
-        what: {type: string, enum: [booking, cell_hold], description: Kind of activity.}
+        what: {type: string, enum: [booking, cell_hold, cash_refund], description: 'Kind of activity. `cash_refund` is a booking for which the facility has to pay cash back.'}
         id: {type: string, format: uuid, description: The ID of the booking or cell hold.}
-        until: {type: string, format: date-time, description: Expected end time.}
+        until: {type: string, format: date-time, description: Expected end time. Absent for `cash_refund`.}
     UnderWayList:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/UnderWay'}, description: The resident's activities in progress.}
         upcoming: {type: array, items: {$ref: '#/components/schemas/UpcomingBooking'}, description: 'The bookings that an erasure would cancel, earliest first.'}
-        cashRefunds: {$ref: '#/components/schemas/Price', description: Cash that facilities still have to pay back to the resident.}
     UpcomingBooking:
       type: object
       description: A booking that has not started, with the terms of cancelling it now.

@@ -4480,7 +4480,7 @@ components:
       properties:
         credit: {$ref: '#/components/schemas/Money', description: Recycling credit that can no longer be spent.}
         cancellationFees: {$ref: '#/components/schemas/Money', description: The fees of the cancelled bookings.}
-        cashRefunds: {$ref: '#/components/schemas/Money', description: Refunds in cash that the resident has not collected.}
+        cashRefunds: {$ref: '#/components/schemas/Money', description: Refunds in cash that the resident has not collected at stores. Cash that a facility owes delays the erasure instead.}
         total: {$ref: '#/components/schemas/Money', description: The sum of the three.}
     Erasure:
       type: object
@@ -4507,7 +4507,7 @@ components:
       required: [service, what]
       properties:
         service: {type: string, description: The service in which the activity is in progress., example: booking-service}
-        what: {type: string, description: 'The kind of activity, such as `order`, `booking` or `pickup`; `answer` while the service has not responded.', example: order}
+        what: {type: string, description: 'The kind of activity, such as `order`, `booking`, `pickup` or `cash_refund`; `answer` while the service has not responded.', example: order}
         id: {type: string, description: The activity's id in that service.}
         until: {type: string, format: date-time, description: 'When the activity is expected to end, if known.'}
     ResidentExport:

@@ -7,7 +7,7 @@ export default {
   contacts: 'Contacts',
   credit: 'Recycling credit',
   debts: 'Debts',
-  cashRefunds: 'Cash refunds to collect',
+  cashRefunds: 'Cash refunds at stores',
   openOrder: 'Open the order',
   bookings: 'Bookings',
   pickups: 'Pickups',

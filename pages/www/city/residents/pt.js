@@ -8,7 +8,7 @@ export default {
   contacts: 'Contactos',
   credit: 'Crédito de reciclagem',
   debts: 'Dívidas',
-  cashRefunds: 'Reembolsos em dinheiro por levantar',
+  cashRefunds: 'Reembolsos em dinheiro nas lojas',
   openOrder: 'Abrir a encomenda',
   bookings: 'Reservas',
   pickups: 'Recolhas',

@@ -5,7 +5,7 @@ export default {
   contacts: '联系方式',
   credit: '回收余额',
   debts: '欠款',
-  cashRefunds: '待领取的现金退款',
+  cashRefunds: '门店待退的现金',
   openOrder: '查看订单',
   bookings: '预约',
   pickups: '上门回收',

@@ -86,6 +86,7 @@ export default {
     order: 'An order',
     booking: 'A booking',
     cell_hold: 'Something in a locker',
+    cash_refund: 'Cash to collect for a booking',
     pickup: 'A pickup',
     drop_off: 'A drop-off',
     order_credit: 'Credit set aside for an order',

@@ -88,6 +88,7 @@ export default {
     order: 'Uma encomenda',
     booking: 'Uma reserva',
     cell_hold: 'Algo num cacifo',
+    cash_refund: 'Dinheiro de uma reserva por levantar',
     pickup: 'Uma recolha',
     drop_off: 'Um depósito',
     order_credit: 'Saldo cativo para uma encomenda',

@@ -80,6 +80,7 @@ export default {
     order: '进行中的订单',
     booking: '进行中的预约',
     cell_hold: '快递柜中的物品',
+    cash_refund: '预约的现金退款尚未领取',
     pickup: '上门回收',
     drop_off: '回收投放',
     order_credit: '订单冻结的余额',

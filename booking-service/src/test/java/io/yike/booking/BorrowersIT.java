@@ -327,12 +327,7 @@ class BorrowersIT extends AtTheToolShed {
         await(upcoming, "/payments/0/state", "released");
         assertThat(keeper.delete(pathOf(lin)).code()).isEqualTo("borrower_is_owed_cash");
 
-        String refunds = "/v1/facility-accounts/facility:" + facility.id + "/cash-refunds";
-        keeper.get(refunds)
-                .json()
-                .path("items")
-                .forEach(refund ->
-                        ok(keeper.post(refunds + "/" + refund.path("refundId").asString() + "/payment")));
+        facility.payCashBack();
         assertThat(keeper.delete(pathOf(lin)).status()).isEqualTo(204);
     }
 }

@@ -72,7 +72,7 @@ class ErasureIT {
     }
 
     @Test
-    void chargesWhatItAnnouncedForAnUpcomingBooking() {
+    void chargesWhatItAnnouncedForAnUpcomingBookingAndWaitsUntilItsCashIsPaidBack() {
         TestFacility facility = TestFacility.open(api);
         UUID hall = facility.create(TestFacility.priced(
                 "room",
@@ -87,12 +87,21 @@ class ErasureIT {
 
         ApiResponse announced = api.as(Tokens.service()).get("/v1/residents/" + ann + "/under-way");
         erase(erasureId);
+        Awaitility.await().atMost(TIMEOUT).until(() -> facility.cashRefunds().size() == 2);
+        ApiResponse owed = api.as(Tokens.service()).get("/v1/residents/" + ann + "/under-way");
+        assertThat(owed.json().path("items")).hasSize(1);
+        assertThat(owed.text("/items/0/what")).isEqualTo("cash_refund");
+        assertThat(owed.text("/items/0/id")).isEqualTo(booking.toString());
+        assertThat(countRowsOfResident()).isPositive();
+        facility.payCashBack();
+        clock.advance(Duration.ofSeconds(61));
         events.await("resident.forgotten_by_booking.v1", erasureId);
 
+        assertThat(countRowsOfResident()).isZero();
         assertThat(announced.text("/upcoming/0/name")).as(announced.body()).isEqualTo("Hall");
         assertThat(announced.text("/upcoming/0/kept/amount")).isEqualTo("500");
         assertThat(announced.text("/upcoming/0/refund/amount")).isEqualTo("6500");
-        assertThat(announced.text("/cashRefunds/amount")).isEqualTo("0");
+        assertThat(announced.json().path("items")).isEmpty();
         assertThat(api.as(Tokens.operator()).get("/v1/bookings/" + booking).text("/kept/amount"))
                 .isEqualTo("500");
     }

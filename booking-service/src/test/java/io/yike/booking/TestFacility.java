@@ -304,4 +304,21 @@ final class TestFacility {
     String state(UUID bookingId) {
         return api.as(Tokens.operator()).get("/v1/bookings/" + bookingId).text("/state");
     }
+
+    /// Returns the ids of the cash refunds that the keeper has to pay.
+    List<String> cashRefunds() {
+        return api.as(keeper).get(cashRefundsPath()).json().path("items").findValuesAsString("refundId");
+    }
+
+    void payCashBack() {
+        cashRefunds()
+                .forEach(id -> assertThat(api.as(keeper)
+                                .post(cashRefundsPath() + "/" + id + "/payment")
+                                .status())
+                        .isEqualTo(200));
+    }
+
+    private String cashRefundsPath() {
+        return "/v1/facility-accounts/facility:" + id + "/cash-refunds";
+    }
 }

@@ -135,27 +135,38 @@ class ErasureIT extends Journey {
         otherServices.stubFor(get(urlPathEqualTo("/v1/residents/" + residentId + "/under-way"))
                 .willReturn(okJson("""
                         {"items": [], "credit": {"amount": 120, "currency": "CNY"},
-                         "cashRefunds": {"amount": 30, "currency": "CNY"},
                          "upcoming": [{"bookingId": "%s", "name": "Kitchen", "start": "2026-11-25T10:00:00Z",
                            "refund": {"amount": 6500, "currency": "CNY"}, "kept": {"amount": 500, "currency": "CNY"}}]}
                         """.formatted(UUID.randomUUID()))));
 
         ApiResponse preview = preview();
         ApiResponse unasked = erase(api.as(resident));
-        ApiResponse refused = eraseLosingAtMost(1299);
+        ApiResponse refused = eraseLosingAtMost(1239);
         boolean wasRecorded = preview().json().has("erasure");
-        ApiResponse begun = eraseLosingAtMost(1300);
+        ApiResponse begun = eraseLosingAtMost(1240);
 
         assertThat(preview.text("/bookings/0/name")).as(preview.body()).isEqualTo("Kitchen");
         assertThat(preview.text("/losses/credit/amount")).isEqualTo("240");
         assertThat(preview.text("/losses/cancellationFees/amount")).isEqualTo("1000");
-        assertThat(preview.text("/losses/total/amount")).isEqualTo("1300");
+        assertThat(preview.text("/losses/total/amount")).isEqualTo("1240");
         assertThat(refused.code()).isEqualTo("terms_changed");
         assertThat(unasked.code()).isEqualTo("terms_changed");
-        assertThat(unasked.text("/detail")).contains("1300");
+        assertThat(unasked.text("/detail")).contains("1240");
         assertThat(wasRecorded).isFalse();
         assertThat(read(begun).json().path("losses")).isEqualTo(preview.json().path("losses"));
         assertThat(preview().text("/erasure/state")).isEqualTo("under_way");
+    }
+
+    @Test
+    void waitsForCashThatAFacilityOwes() {
+        otherServices.stubFor(get(urlPathEqualTo("/v1/residents/" + residentId + "/under-way"))
+                .willReturn(okJson(
+                        "{\"items\": [{\"what\": \"cash_refund\", \"id\": \"%s\"}]}".formatted(UUID.randomUUID()))));
+
+        ApiResponse waiting = erase(api.as(resident));
+
+        assertThat(waiting.text("/state")).as(waiting.body()).isEqualTo("waiting");
+        assertThat(waiting.text("/waitsFor/0/what")).isEqualTo("cash_refund");
     }
 
     @Test

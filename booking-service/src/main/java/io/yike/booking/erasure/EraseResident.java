@@ -14,8 +14,8 @@ import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 /// Erases a resident's personal data. It blocks new rows for the resident, cancels upcoming bookings under their
-/// terms, and erases the data once nothing is in use. Erasure is not requested while something is in use, but a use
-/// may have started since; it is then rechecked every minute.
+/// terms, and erases the data once nothing is in use and no cash is owed. Erasure is not requested before that, but a
+/// use may have started since, or a cancelled booking was paid in cash; it is then rechecked every minute.
 @Component
 public class EraseResident implements DeadlineHandler {
 
@@ -27,7 +27,6 @@ public class EraseResident implements DeadlineHandler {
     private final Ids ids;
     private final Clock clock;
     private final TypedTexts typedTexts;
-    private final ErasureCosts costs;
 
     EraseResident(
             PersonalData personalData,
@@ -35,15 +34,13 @@ public class EraseResident implements DeadlineHandler {
             Deadlines deadlines,
             Ids ids,
             Clock clock,
-            TypedTexts typedTexts,
-            ErasureCosts costs) {
+            TypedTexts typedTexts) {
         this.personalData = personalData;
         this.cancelBooking = cancelBooking;
         this.deadlines = deadlines;
         this.ids = ids;
         this.clock = clock;
         this.typedTexts = typedTexts;
-        this.costs = costs;
     }
 
     @Override
@@ -72,7 +69,7 @@ public class EraseResident implements DeadlineHandler {
         personalData.blockNewRows(residentId, clock.instant());
         List<UUID> upcoming = personalData.upcomingBookings(residentId);
         upcoming.forEach(bookingId -> cancelBooking.cancelAtAnyFee(bookingId, true));
-        if (costs.cashRefunds(residentId).isPositive()) {
+        if (personalData.ongoingUses(residentId).stream().anyMatch(PersonalData.OngoingUse::isCashOwed)) {
             return Optional.of(ErasureObstacle.CASH_OWED);
         }
         if (!eraseIfIdle(residentId)) {

@@ -1,11 +1,9 @@
 package io.yike.booking.erasure;
 
-import io.yike.booking.BookingSettings;
 import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.CancelBooking;
 import io.yike.booking.reserving.domain.CancelTerms;
 import io.yike.kit.jdbc.Row;
-import io.yike.payments.Money;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,19 +19,12 @@ class ErasureCosts {
     private final PersonalData personalData;
     private final Bookings bookings;
     private final CancelBooking cancelBooking;
-    private final BookingSettings settings;
     private final JdbcClient jdbc;
 
-    ErasureCosts(
-            PersonalData personalData,
-            Bookings bookings,
-            CancelBooking cancelBooking,
-            BookingSettings settings,
-            JdbcClient jdbc) {
+    ErasureCosts(PersonalData personalData, Bookings bookings, CancelBooking cancelBooking, JdbcClient jdbc) {
         this.personalData = personalData;
         this.bookings = bookings;
         this.cancelBooking = cancelBooking;
-        this.settings = settings;
         this.jdbc = jdbc;
     }
 
@@ -58,21 +49,5 @@ class ErasureCosts {
                         row.instant("start"),
                         Objects.requireNonNull(terms.get(row.uuid("id"))))))
                 .list();
-    }
-
-    /// Returns the cash that facilities owe the resident for bookings that have ended, also if it is not listed as a
-    /// refund yet. After the erasure, they cannot tell whose it is.
-    Money cashRefunds(UUID residentId) {
-        long amount = jdbc.sql("""
-                        select coalesce(sum(owed.amount), 0)::bigint from booking, lateral (
-                            select amount from cash_refund where booking_id = booking.id and paid_at is null
-                            union all
-                            select amount - coalesce(moved, 0) from payment
-                            where booking_id = booking.id and method = 'cash'
-                                and payment.state in ('authorised', 'capturing', 'releasing')
-                                and booking.state not in ('held', 'requested', 'confirmed', 'in_use', 'overdue')) owed
-                        where resident_id = :id
-                        """).param("id", residentId).query(Long.class).single();
-        return new Money(amount, settings.currency());
     }
 }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -24,12 +25,19 @@ public class PersonalData {
         this.outbox = outbox;
     }
 
-    /// A booking in use or an active cell hold, which delays the resident's erasure.
+    /// A booking in use, an active cell hold, or cash that a facility owes. Each delays the resident's erasure.
     ///
-    /// @param kind `booking` or `cell_hold`
-    /// @param until when it is expected to end
-    public record OngoingUse(String kind, UUID id, Instant until) {}
+    /// @param kind `booking`, `cell_hold` or `cash_refund`
+    /// @param until when it is expected to end; null for cash
+    public record OngoingUse(String kind, UUID id, @Nullable Instant until) {
 
+        boolean isCashOwed() {
+            return kind.equals("cash_refund");
+        }
+    }
+
+    /// Cash counts from the end of its booking, also if it is not listed as a refund yet. After the erasure, the
+    /// facility could not tell whose it is.
     public List<OngoingUse> ongoingUses(UUID residentId) {
         return jdbc.sql("""
                         select 'booking' as what, id, upper(during) as until from booking
@@ -37,10 +45,20 @@ public class PersonalData {
                         union all
                         select 'cell_hold', id, ends_at from cell_hold where resident_id = :id
                             and state not in ('uncollected', 'released')
+                        union all
+                        select 'cash_refund', id, null from booking where resident_id = :id and (
+                            exists (select from cash_refund where booking_id = booking.id and paid_at is null)
+                            or state not in ('held', 'requested', 'confirmed', 'in_use', 'overdue') and exists (
+                                select from payment
+                                where booking_id = booking.id and method = 'cash' and amount > coalesce(moved, 0)
+                                    and payment.state in ('authorised', 'capturing', 'releasing')))
                         order by until, id
                         """)
                 .param("id", residentId)
-                .query(Row.to(row -> new OngoingUse(row.text("what"), row.uuid("id"), row.instant("until"))))
+                .query(Row.to(row -> new OngoingUse(
+                        row.text("what"),
+                        row.uuid("id"),
+                        row.findInstant("until").orElse(null))))
                 .list();
     }
 

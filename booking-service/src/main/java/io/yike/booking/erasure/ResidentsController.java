@@ -37,7 +37,7 @@ class ResidentsController implements ResidentsApi {
         currentCaller.get().require(Role.SERVICE);
         return ResponseEntity.ok(new UnderWayListJson(personalData.ongoingUses(residentId).stream()
                         .map(it -> new UnderWayJson(UnderWayJson.WhatEnum.fromValue(it.kind()), it.id())
-                                .until(WireValues.time(it.until())))
+                                .until(it.until() == null ? null : WireValues.time(it.until())))
                         .toList())
                 .upcoming(costs.cancellations(residentId).stream()
                         .map(it -> new UpcomingBookingJson(
@@ -49,8 +49,7 @@ class ResidentsController implements ResidentsApi {
                                                 .plus(it.terms().deposit())),
                                         Prices.of(it.terms().kept()))
                                 .secondName(it.secondName()))
-                        .toList())
-                .cashRefunds(Prices.of(costs.cashRefunds(residentId))));
+                        .toList()));
     }
 
     @Override

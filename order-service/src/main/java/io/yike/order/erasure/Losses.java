@@ -4,7 +4,7 @@ package io.yike.order.erasure;
 ///
 /// @param credit recycling credit that can no longer be spent
 /// @param cancellationFees the fees of the bookings that the erasure cancels
-/// @param cashRefunds refunds in cash that the resident has not collected
+/// @param cashRefunds refunds in cash that the resident has not collected at stores
 public record Losses(long credit, long cancellationFees, long cashRefunds) {
 
     static final Losses NONE = new Losses(0, 0, 0);

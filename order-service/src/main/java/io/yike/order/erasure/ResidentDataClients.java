@@ -63,8 +63,7 @@ class ResidentDataClients {
     record ActivityList(
             List<Activity> items,
             @Nullable List<CancelledBooking> upcoming,
-            @Nullable Money credit,
-            @Nullable Money cashRefunds) {}
+            @Nullable Money credit) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Activity(String what, UUID id, @Nullable Instant until) {}
@@ -119,7 +118,7 @@ class ResidentDataClients {
                         bookings.stream()
                                 .mapToLong(booking -> booking.kept().amount())
                                 .sum(),
-                        amount(response.cashRefunds())));
+                        0));
     }
 
     private static long amount(@Nullable Money money) {
