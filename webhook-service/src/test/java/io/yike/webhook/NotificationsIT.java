@@ -260,6 +260,20 @@ class NotificationsIT extends WebhookTestBase {
     }
 
     @Test
+    void notifiesAKeeperThatABookingHasNoItem() {
+        Caller keeper = Tokens.caller(Role.KEEPER, "facility:" + scenario.facilityId());
+        members("facility:" + scenario.facilityId(), Map.of("userId", keeper.subject(), "language", "en"));
+        PushBrowser desk = subscribe(keeper, "keeper", "en");
+
+        publishEdited("booking.delayed.v1", data -> data.put("end", in(Duration.ofHours(1))));
+
+        await().untilAsserted(() -> assertThat(paths(desk))
+                .singleElement()
+                .asString()
+                .startsWith("/keeper/?house=" + scenario.facilityId() + "#/booking/"));
+    }
+
+    @Test
     void dropsAnOfferThatAClerkAcceptedButNotOneThatWasAcceptedAutomatically() {
         Caller clerk = Tokens.caller(Role.STORE, "store:" + scenario.storeId());
         members("store:" + scenario.storeId(), Map.of("userId", clerk.subject(), "language", "en"));

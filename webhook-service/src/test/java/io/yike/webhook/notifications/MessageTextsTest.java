@@ -239,6 +239,7 @@ class MessageTextsTest {
         "BOOKING_CANCELLED, reason, withdrawn",
         "BOOKING_CHARGED, purpose, fee",
         "BOOKING_OVERDUE, visit, true",
+        "KEEPER_BOOKING_DELAYED, visit, true",
         "BOOKING_REQUESTED, followsInSeries, true",
         "BOOKING_CONFIRMED, followsInSeries, true",
         "BOOKING_REFUSED, followsInSeries, true",

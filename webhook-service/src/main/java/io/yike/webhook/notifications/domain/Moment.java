@@ -26,6 +26,7 @@ public enum Moment {
     BOOKING_REQUESTED(EventType.BOOKING_REQUESTED, App.KEEPER),
     BOOKING_CODE_NOT_SENT(EventType.BOOKING_CODE_NOT_SENT, App.KEEPER),
     KEEPER_BOOKING_CANCELLED(EventType.BOOKING_CANCELLED, App.KEEPER),
+    KEEPER_BOOKING_DELAYED(EventType.BOOKING_DELAYED, App.KEEPER),
     ORDER_ACCEPTED(EventType.ORDER_ACCEPTED, App.RESIDENT),
     ORDER_READY(EventType.ORDER_READY, App.RESIDENT),
     ORDER_COMPLETED(EventType.ORDER_COMPLETED, App.RESIDENT),
@@ -197,7 +198,8 @@ public enum Moment {
                     BOOKING_REMINDED,
                     BOOKING_CONFIRMED,
                     BOOKING_CHANGED,
-                    BOOKING_DELAYED ->
+                    BOOKING_DELAYED,
+                    KEEPER_BOOKING_DELAYED ->
                 List.of(
                         EventType.BOOKING_REQUESTED,
                         EventType.BOOKING_CONFIRMED,

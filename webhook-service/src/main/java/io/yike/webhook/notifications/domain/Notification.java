@@ -164,6 +164,7 @@ public record Notification(
             case BOOKING_REMINDED,
                     BOOKING_CODE_NOT_SENT,
                     KEEPER_BOOKING_CANCELLED,
+                    KEEPER_BOOKING_DELAYED,
                     BOOKING_WAITING_ENDED,
                     BOOKING_CONFIRMED,
                     BOOKING_REFUSED,
@@ -195,8 +196,11 @@ public record Notification(
                     BOOKING_REMINDED,
                     RECYCLING_PICKUP_REMINDED,
                     ORDER_LOCKER_CHOICE_WANTED -> shownTime;
-            case BOOKING_CODE_NOT_SENT, BOOKING_DELAYED, BOOKING_WORKER_DEPARTED, KEEPER_BOOKING_CANCELLED ->
-                Instant.parse(text(event.data(), "end"));
+            case BOOKING_CODE_NOT_SENT,
+                    BOOKING_DELAYED,
+                    BOOKING_WORKER_DEPARTED,
+                    KEEPER_BOOKING_CANCELLED,
+                    KEEPER_BOOKING_DELAYED -> Instant.parse(text(event.data(), "end"));
             case DELIVERY_COURIER_WANTED,
                     STORE_COURIER_WANTED,
                     DELIVERY_PICKED_UP,
@@ -221,7 +225,12 @@ public record Notification(
                 "/store/?store=" + party.id() + (moment == Moment.ROUND_CLOSED ? "#/rounds/" + subject : "#/");
             case COURIER -> "/courier/#/";
             case KEEPER ->
-                "/keeper/?house=" + party.id() + (moment == Moment.BOOKING_REQUESTED ? "#/ask/" + subject : "#/");
+                "/keeper/?house=" + party.id()
+                        + switch (moment) {
+                            case BOOKING_REQUESTED -> "#/ask/" + subject;
+                            case KEEPER_BOOKING_DELAYED -> "#/booking/" + subject;
+                            default -> "#/";
+                        };
             case RESIDENT -> residentPath(moment, subject, data);
         };
     }

@@ -52,7 +52,7 @@ final class Triggers {
             case BOOKING_CANCELLED ->
                 has(data, "reason", "cancelled_by_keeper", "closed", "unavailable", "worker_absent");
             // A visit that runs late is the worker's matter.
-            case BOOKING_OVERDUE -> !isVisit(data);
+            case BOOKING_OVERDUE, KEEPER_BOOKING_DELAYED -> !isVisit(data);
             case BOOKING_CHARGED -> has(data, "purpose", "deposit");
             case RECYCLING_PICKUP_CANCELLED -> data.get("byOperator") != null || has(data, "reason", "payment_refused");
             case RECYCLING_PICKUP_BOOKED, RECYCLING_PICKUP_CHANGED -> data.get("byOperator") != null;
