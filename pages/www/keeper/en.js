@@ -125,6 +125,7 @@ export default {
   wentWrong: 'Refund, correct or call',
   revive: 'Revive',
   reviveMeans: 'The resident came too late. The booking goes on, and the fee is charged once.',
+  earlyMeans: 'This booking is for a later day. If it starts now, its price and its end stay the same.',
   freeFrom: time => `Another booking has it until ${time}.`,
   handOutFewer: 'Check out fewer at a lower fee',
   handOutFewerFree: 'Check out fewer',

@@ -2,7 +2,7 @@
 import { ApiError, UnavailableError, requestJson } from '../shared/api.js';
 import { redraw, html, icon, nothing, modal, showToast } from '../shared/render.js';
 import { isStall } from '../shared/features.js';
-import { formatCode, formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
+import { formatCode, formatMoney, errorMessage, localDate, commonTexts } from '../shared/i18n.js';
 import { residentLabel } from './holder.js';
 import { confirmForCash, heldDepositOf, handOut, isRunning, runAction, openDoor } from './actions.js';
 import {
@@ -14,6 +14,7 @@ import {
   bookingLabel,
   linkBooking,
   resourceName,
+  today,
 } from './facility.js';
 import { relativeTime, spanText } from './times.js';
 import { texts } from './texts.js';
@@ -265,6 +266,7 @@ export function handOutDialog(id) {
         >
         ${deposit ? html`<span class="chip">${texts.depositHeld(formatMoney(deposit))}</span>` : nothing}
       </p>
+      ${localDate(booking.start) > today() ? html`<p class="note">${icon('clock')}<span>${texts.earlyMeans}</span></p>` : nothing}
       ${revivalPart(booking)}${booking.lines.map(line => unitPicker(booking, line))}
       ${
         doorCode

@@ -129,6 +129,7 @@ export default {
   wentWrong: 'Reembolsar, corrigir ou ligar',
   revive: 'Repor',
   reviveMeans: 'O morador chegou tarde. A reserva continua e o preço é cobrado uma só vez.',
+  earlyMeans: 'Esta reserva é para outro dia. Se começar agora, o preço e o fim não mudam.',
   freeFrom: time => `Está reservado por outra pessoa até ${time}.`,
   handOutFewer: 'Entregar menos; o preço baixa',
   handOutFewerFree: 'Entregar menos',

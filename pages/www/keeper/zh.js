@@ -121,6 +121,7 @@ export default {
   wentWrong: '退款、更正或联系居民',
   revive: '恢复预约',
   reviveMeans: '居民迟到了。预约继续有效，费用只收一次。',
+  earlyMeans: '还没到预约的日期。现在提前开始，费用和结束时间都不变。',
   freeFrom: (/** @type {string} */ time) => `${time} 之前另有预约。`,
   handOutFewer: '少借几件，费用相应减少',
   handOutFewerFree: '少借几件',

@@ -241,4 +241,20 @@ class LoanDaysIT extends AtTheToolShed {
 
         assertThat(asAnn.get(path(loan) + "/renewal-terms").text("/fee/amount")).isEqualTo("700");
     }
+
+    @Test
+    void anEarlyHandOutKeepsThePriceAndTheDueDayAlsoInARenewal() {
+        UUID drills = facility.create(TestFacility.priced(
+                "items", "Drill", Map.of("rates", List.of(Map.of("perDay", TestFacility.yuan(100))))));
+        facility.unit(drills, "D1");
+        UUID loan = UUID.fromString(ok(asAnn.post("/v1/resources/" + drills + "/loans", Map.of("day", day(3))))
+                .text("/bookingId"));
+        facility.payInCash(loan);
+
+        handOut(loan);
+
+        assertThat(asAnn.get(path(loan)).text("/end")).isEqualTo(closing(10));
+        assertThat(asAnn.get(path(loan)).text("/charges/fee/amount")).isEqualTo("700");
+        assertThat(asAnn.get(path(loan) + "/renewal-terms").text("/fee/amount")).isEqualTo("700");
+    }
 }
