@@ -34,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 class LendingHistoriesIT extends AtTheToolShed {
 
     private static final int STEPS = 150;
+    private static final int LUNCH = 13;
     private static final Duration GRACE = Duration.ofDays(3);
 
     @Autowired
@@ -45,6 +46,8 @@ class LendingHistoriesIT extends AtTheToolShed {
     private final Map<UUID, Loan> loansByUnit = new LinkedHashMap<>();
     private final List<Loan> reservations = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
+    /// The statuses that the desk has shown for lent units.
+    private final Set<String> seen = new TreeSet<>();
     private final Map<UUID, UUID> toolsByUnit = new HashMap<>();
     /// The units that came back `damaged` or were `lost`.
     private final Map<UUID, String> unusable = new LinkedHashMap<>();
@@ -89,7 +92,7 @@ class LendingHistoriesIT extends AtTheToolShed {
     void keepsItsInvariants(long seed) {
         random = new Random(seed);
         saveHours();
-        for (int count : List.of(1, 1, 2, 3)) {
+        for (int count : List.of(1, 1, 2, 5)) {
             UUID tool = facility.items(name + " " + tools.size(), count);
             tools.add(tool);
             unitsOf(tool).forEach(unit -> units.add(UUID.fromString(unit)));
@@ -102,6 +105,7 @@ class LendingHistoriesIT extends AtTheToolShed {
                 () -> lend(true),
                 this::reserve,
                 this::collect,
+                this::borrowTwo,
                 this::giveBack,
                 this::giveBack,
                 this::renew,
@@ -122,6 +126,9 @@ class LendingHistoriesIT extends AtTheToolShed {
             throw new AssertionError("Seed " + seed + " fails after " + history, failure);
         }
         assertThat(history).contains("lend 201", "earlier 201", "reserve 201", "return 200", "renew 200");
+        assertThat(history).contains("partial return 200", "close a due day");
+        assertThat(seen).contains("out", "overdue");
+        assertThat(history).anyMatch(step -> step.endsWith(" at " + LUNCH));
     }
 
     private <T> T pick(List<T> all) {
@@ -163,10 +170,16 @@ class LendingHistoriesIT extends AtTheToolShed {
     }
 
     private String reserve() {
-        Person person = pick(people);
-        UUID tool = pick(tools);
-        String day = day(days + random.nextInt(10));
-        int quantity = 1 + random.nextInt(2);
+        return reserve(pick(people), pick(tools), day(days + random.nextInt(10)), 1 + random.nextInt(2));
+    }
+
+    /// Makes a loan that can be returned in part, which a desk loan cannot.
+    private String borrowTwo() {
+        String reserved = reserve(pick(people), tools.getLast(), day(days), 2);
+        return reserved.equals("reserve 201") ? collect(reservations.getLast()) : reserved;
+    }
+
+    private String reserve(Person person, UUID tool, String day, int quantity) {
         boolean isShownAsFree = freeDays(tool, quantity).contains(day);
         ApiResponse held =
                 as(person).post("/v1/resources/" + tool + "/loans", Map.of("day", day, "quantity", quantity));
@@ -191,10 +204,10 @@ class LendingHistoriesIT extends AtTheToolShed {
 
     private String collect() {
         reservations.removeIf(it -> !facility.state(it.id()).equals("confirmed"));
-        if (reservations.isEmpty()) {
-            return "nothing reserved";
-        }
-        Loan loan = pick(reservations);
+        return reservations.isEmpty() ? "nothing reserved" : collect(pick(reservations));
+    }
+
+    private String collect(Loan loan) {
         ApiResponse out = keeper.post(path(loan.id()) + "/hand-out", NOTHING);
         assertThat(out.status()).as(out.body()).isIn(200, 409);
         if (out.status() == 200) {
@@ -245,10 +258,16 @@ class LendingHistoriesIT extends AtTheToolShed {
     }
 
     private String closeADay() {
-        String day = day(days + 1 + random.nextInt(40));
+        List<String> dueDays = ids("""
+                select distinct (upper(during) at time zone 'Asia/Shanghai')::date::text as id from booking
+                where facility_id = :facilityId and state = 'in_use'
+                    and upper(during) > :now::timestamptz + interval '12 hours'
+                order by 1
+                """);
+        String day = !dueDays.isEmpty() && random.nextBoolean() ? pick(dueDays) : day(days + 1 + random.nextInt(20));
         closedDays.add(day);
         saveHours();
-        return "close " + day;
+        return dueDays.contains(day) ? "close a due day" : "close " + day;
     }
 
     private void saveHours() {
@@ -336,13 +355,14 @@ class LendingHistoriesIT extends AtTheToolShed {
     /// Waits for the deadlines that change a state, so that a seed repeats its history.
     private String nextDay() {
         days += 1 + random.nextInt(3);
-        goTo(days, 10);
+        int hour = pick(List.of(10, LUNCH, LUNCH, 15));
+        goTo(days, hour);
         eventually(() -> assertThat(ids("""
                 select id from booking where facility_id = :facilityId
                     and (state = 'in_use' and upper(during) < :now
                         or state = 'confirmed' and lower(during) < :now::timestamptz - interval '12 hours')
                 """)).isEmpty());
-        return "day " + days;
+        return "day " + days + " at " + hour;
     }
 
     private List<String> ids(String query) {
@@ -400,6 +420,7 @@ class LendingHistoriesIT extends AtTheToolShed {
                     }
                     String due = keeper.get(path(loan.id())).text("/end");
                     assertThat(status).isEqualTo(Instant.parse(due).isAfter(clock.instant()) ? "out" : "overdue");
+                    seen.add(status);
                     assertThat(unit.at("/holder/bookingId").asString())
                             .isEqualTo(loan.id().toString());
                     assertThat(unit.at("/holder/due").asString()).isEqualTo(due);
@@ -425,15 +446,21 @@ class LendingHistoriesIT extends AtTheToolShed {
                 .toList();
     }
 
-    /// Checks one tool's days against the model, and the search against the tool's days.
     private void assertWhatSearchSays() {
-        UUID tool = tools.get(history.size() % tools.size());
+        ApiResponse found =
+                ok(asAnn.get("/v1/resources?q=" + name + "&from=" + hour(days + 1, 0) + "&until=" + hour(days + 2, 0)));
+        tools.forEach(tool -> assertWhatSearchSays(tool, found.body().contains(tool.toString())));
+    }
+
+    /// Checks a tool's days against the model, and the search against the tool's days.
+    private void assertWhatSearchSays(UUID tool, boolean isFoundForTomorrow) {
         List<Need> needs =
                 needs().stream().filter(need -> need.tool().equals(tool)).toList();
         long usable = units.stream()
                 .filter(unit -> tool.equals(toolsByUnit.get(unit)) && !unusable.containsKey(unit))
                 .count();
-        for (JsonNode day : loanDays(tool, 1)) {
+        List<JsonNode> loanDays = loanDays(tool, 1);
+        for (JsonNode day : loanDays) {
             Instant start = Instant.parse(day.path("start").asString());
             Instant end = Instant.parse(day.path("end").asString());
             int peak = Stream.concat(Stream.of(start), needs.stream().map(Need::start))
@@ -449,11 +476,11 @@ class LendingHistoriesIT extends AtTheToolShed {
                     .as("%s with %s", day, needs)
                     .isEqualTo(peak < usable);
         }
-        ApiResponse found =
-                ok(asAnn.get("/v1/resources?q=" + name + "&from=" + hour(days + 1, 0) + "&until=" + hour(days + 2, 0)));
-        assertThat(found.body().contains(tool.toString()))
+        assertThat(isFoundForTomorrow)
                 .as("found for tomorrow")
-                .isEqualTo(freeDays(tool, 1).contains(day(days + 1)));
+                .isEqualTo(loanDays.stream()
+                        .anyMatch(day -> day.path("free").asBoolean()
+                                && day.path("day").asString().equals(day(days + 1))));
     }
 
     private void assertInvariants() {
