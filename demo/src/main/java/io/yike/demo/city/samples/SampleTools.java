@@ -2,7 +2,6 @@ package io.yike.demo.city.samples;
 
 import io.yike.demo.city.SharedFacilities;
 import io.yike.demo.city.Town;
-import io.yike.demo.city.district.Name;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +28,8 @@ final class SampleTools {
                 .get();
     }
 
-    /// Returns a list with one row for each size of each tool.
+    /// Returns a list with one row for each size of each tool. A category has only one name, so it is in both
+    /// languages.
     private static String inventory() {
         var list = new StringBuilder("label,name,secondName,categories,quantity,loanDays,renewals\n");
         int number = 100;
@@ -43,7 +43,7 @@ final class SampleTools {
                         ++number,
                         cells[2] + suffix,
                         cells[3] + suffix,
-                        new Name(cells[0], cells[1]).local(),
+                        cells[0] + " " + cells[1],
                         cells[4]));
             }
         }
