@@ -234,6 +234,9 @@ export function selectDay(day) {
   refresh().catch(() => {});
 }
 
+/** @param {string} text a part of the page's address, which may be missing or mistyped */
+export const dayOrToday = text => (/^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) ? text : today());
+
 /** @param {string} monday */
 export function selectWeek(monday) {
   if (monday === facilityState.week) return;

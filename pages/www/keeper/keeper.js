@@ -11,7 +11,7 @@ import { onWake } from '../shared/wake.js';
 import { formatDay, commonTexts } from '../shared/i18n.js';
 import { dayPage } from './day.js';
 import { handOutDialog } from './hand-out.js';
-import { emptyParts, loadFacility, facilityState, refresh, today } from './facility.js';
+import { dayOrToday, emptyParts, loadFacility, facilityState, refresh, today } from './facility.js';
 import { texts } from './texts.js';
 
 const TABS = /** @type {const} */ ([
@@ -192,7 +192,7 @@ function view(name, id) {
           : nothing,
       );
     case 'day':
-      return dayPage(id);
+      return dayPage(dayOrToday(id));
     default:
       return html`${listView()}${
         name === 'out'

@@ -6,7 +6,7 @@ import { isHomeService, isStall } from '../shared/features.js';
 import { formatEnd, lastDay } from '../shared/end-time.js';
 import { formatTime, localDate, formatDay, errorMessage, commonTexts } from '../shared/i18n.js';
 import { contentOf, locker, readCells } from './cells.js';
-import { bookingsOfDay, facilityState, isAttended, isToolBooking, today, bookingLabel } from './facility.js';
+import { bookingsOfDay, dayOrToday, facilityState, isAttended, isToolBooking, bookingLabel } from './facility.js';
 import { medicineBox, readLots, readMedicines } from './medicine.js';
 import { relativeTime } from './times.js';
 import { texts } from './texts.js';
@@ -225,7 +225,7 @@ function printout(day) {
 
 /** @param {string} dayInUrl empty means today */
 export function printoutPage(dayInUrl) {
-  const day = dayInUrl || today();
+  const day = dayOrToday(dayInUrl);
   if (requestedDay !== day)
     read(day).catch(failure => {
       showToast(errorMessage(failure));

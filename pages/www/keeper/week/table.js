@@ -1,7 +1,7 @@
 /// The week's table: one row per room or unit, and one column per day.
 import { now } from '../../shared/api.js';
 import { WallClock, openings } from '../../resident/borrow/times.js';
-import { redraw, html, nothing } from '../../shared/render.js';
+import { redraw, html, icon, nothing } from '../../shared/render.js';
 import { isHomeService, isStall } from '../../shared/features.js';
 import { nameOf } from '../../shared/names.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
@@ -279,16 +279,16 @@ function bookedToolRows(week, days, tools, bookedUnits) {
   return html`<tbody>
     <tr class="group">
       <th colspan="8" scope="rowgroup">
-        ${texts.bookedTools(booked.length)}${isLong ? html`<input type="search" class="tool-search" aria-label=${texts.search} placeholder=${texts.search} .value=${toolRows.search} @input=${search} />` : nothing}
+        <div>
+          ${texts.bookedTools(booked.length)}${isLong ? html`<div class="find tool-search">${icon('search')}<input type="search" aria-label=${texts.search} placeholder=${texts.search} .value=${toolRows.search} @input=${search} /></div>` : nothing}
+        </div>
       </th>
     </tr>
     ${shown.map(({ tool, unit }) => row(week, days, tool, unit))}
     ${
       shown.length < found.length
         ? html`<tr>
-            <th>
-              ${moreButton(() => (toolRows.shown += FEW_UNITS), Math.min(FEW_UNITS, found.length - shown.length))}
-            </th>
+            <th>${moreButton(() => (toolRows.shown += FEW_UNITS), found.length - shown.length)}</th>
             <td colspan="7"></td>
           </tr>`
         : nothing
@@ -325,7 +325,7 @@ export function weekTable(week, facility) {
     return rows.length
       ? html`<tbody>
           <tr class="group">
-            <th colspan="8" scope="rowgroup">${title}</th>
+            <th colspan="8" scope="rowgroup"><div>${title}</div></th>
           </tr>
           ${rows}
         </tbody>`

@@ -12,7 +12,16 @@ import { beginBooking, bookingSheet } from '../book.js';
 import { borrowersPath } from '../desk/people.js';
 import { beginRefusal, bookingDetails } from '../booking.js';
 import { nextActionOf } from '../day.js';
-import { bookingLabel, facilityState, linkBooking, refresh, selectDay, selectWeek, today } from '../facility.js';
+import {
+  bookingLabel,
+  dayOrToday,
+  facilityState,
+  linkBooking,
+  refresh,
+  selectDay,
+  selectWeek,
+  today,
+} from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { askToBlock } from './block.js';
 import { weekTable } from './table.js';
@@ -165,9 +174,25 @@ function toolbar(monday) {
   </div>`;
 }
 
+/** @type {WeakMap<Element, string>} the week for which each board was scrolled */
+const scrolledWeeks = new WeakMap();
+
+/**
+ * Scrolls a board that is wider than the screen to today, or to Monday in another week. It does so only once.
+ * @param {string} monday
+ */
+function scrollToToday(monday) {
+  const board = document.querySelector('.board');
+  if (!board || scrolledWeeks.get(board) === monday) return;
+  scrolledWeeks.set(board, monday);
+  const left = (/** @type {string} */ column) => board.querySelector(`thead ${column}`)?.getBoundingClientRect().left;
+  const first = left('th:nth-child(2)') ?? 0;
+  board.scrollLeft = (left('[aria-current]') ?? first) - first;
+}
+
 /** @param {string} day any day of the week; default: today */
 export function weekPage(day) {
-  const monday = mondayOf(/^\d{4}-\d\d-\d\d$/.test(day) && Date.parse(day) ? day : today());
+  const monday = mondayOf(dayOrToday(day));
   selectWeek(monday);
   selectDay(today());
   if (!resources().length || !facilityState.profile)
@@ -187,6 +212,7 @@ export function weekPage(day) {
   ];
   const selected = bookings?.find(each => each.bookingId === selectedId);
   if (selected) linkBooking(selected);
+  queueMicrotask(() => scrollToToday(monday));
   return html`<main class="planner">
       ${toolbar(monday)}
       <div>

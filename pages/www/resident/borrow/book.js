@@ -194,7 +194,7 @@ const joinWaitingList = wish =>
       residentName,
       ...me.bodyFields,
     });
-    refresh('/v1/waiting-list');
+    await refresh('/v1/waiting-list');
     showToast(isStall(resource) ? texts.youWaitForStall : texts.youWait);
     goTo('mine');
   });

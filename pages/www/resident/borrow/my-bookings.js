@@ -71,7 +71,15 @@ const leaveWaitingList = waiting =>
     await refresh('/v1/waiting-list');
   });
 
-const waitingPart = () =>
+const nothingBooked = () =>
+  html`<div class="card empty">
+    ${icon('clock')}
+    <p><b>${texts.nothingBooked}</b></p>
+    <p><a class="button" href="#/">${texts.lookAround}</a></p>
+  </div>`;
+
+/** @param {import('../../shared/render.js').Template} ifEmpty */
+const waitingPart = ifEmpty =>
   withFullList(waitingPath(), (/** @type {Waiting[]} */ all) => {
     // An offer that the resident has confirmed is no longer listed.
     const open = all.filter(
@@ -105,7 +113,7 @@ const waitingPart = () =>
           </ul>
           ${actionError()}
         </section>`
-      : nothing;
+      : ifEmpty;
   });
 
 /** @returns {import('../shared/frame.js').View} */
@@ -121,13 +129,9 @@ export const myBookingsView = () => ({
         ? html`<ul class="card list">
             ${open.map(row)}
           </ul>`
-        : html`<div class="card empty">
-            ${icon('clock')}
-            <p><b>${texts.nothingBooked}</b></p>
-            <p><a class="button" href="#/">${texts.lookAround}</a></p>
-          </div>`
+        : nothing
     }
-    ${waitingPart()}
+    ${waitingPart(open.length ? nothing : nothingBooked())}
     ${
       ended.length
         ? html`<section class="stack" aria-labelledby="over">

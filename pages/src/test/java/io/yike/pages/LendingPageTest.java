@@ -75,6 +75,24 @@ class LendingPageTest extends PageTest {
     }
 
     @Test
+    void anAddressWithoutADayShowsToday() {
+        assertThat(open("/keeper/#/day", 390).locator("h1")).containsText("Today");
+    }
+
+    @Test
+    void aResidentWhoOnlyWaitsIsNotToldThatNothingIsBooked() {
+        platform.party = "resident:ana";
+        api.lists("/v1/waiting-list", """
+                {'waitingId': 'w', 'resourceId': 'drill', 'quantity': 1, 'state': 'waiting',
+                 'start': '%s', 'end': '%s'}""".formatted(at(33), at(41)));
+
+        Page page = open("/resident/borrow/#/mine", 390);
+
+        assertThat(page.locator("#waiting")).isVisible();
+        assertThat(page.locator(".card.empty")).hasCount(0);
+    }
+
+    @Test
     void aScannerNeedsNoFocusAndReplacesAnUnknownCode() {
         Page page = open("/keeper/", 1024);
         page.getByLabel("Next day").focus();
@@ -191,6 +209,7 @@ class LendingPageTest extends PageTest {
         assertThat(page.locator(".loan")).containsText("already reserved this tool");
         check(page, "reserved");
         press(page, "Hand out the reservation");
+        assertThat(page.locator("dialog")).containsText("its price and its end stay the same");
         page.locator("dialog .big").click();
 
         assertThat(api.received("POST /v1/bookings/drill-b/hand-out")).isEqualTo(json("{'units': ['v']}"));

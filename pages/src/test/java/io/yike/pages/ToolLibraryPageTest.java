@@ -138,8 +138,10 @@ class ToolLibraryPageTest extends PageTest {
         Page page = open("/keeper/#/week", 390);
 
         assertThat(page.locator(".rota th[scope=row]")).hasCount(11);
+        assertThat(page.locator(".rota thead [aria-current]")).isInViewport();
+        assertThat(page.locator(".rota th[scope=row]").first()).isInViewport();
         screenshot(page, "library-week", true);
-        press(page, "30 more");
+        press(page, "490 more");
         assertThat(page.locator(".rota th[scope=row]")).hasCount(41);
         page.getByLabel("Tool, label or borrower").fill("499");
 
