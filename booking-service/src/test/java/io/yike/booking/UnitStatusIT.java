@@ -84,6 +84,21 @@ class UnitStatusIT extends AtTheToolShed {
     }
 
     @Test
+    void theSearchOffersAnOverdueToolFromTheFirstDayThatCanBeBooked() {
+        String name = "tool" + UUID.randomUUID().toString().replace("-", "");
+        UUID drills = facility.items(name, 1);
+        lendLate(unitsOf(drills).getFirst());
+
+        ApiResponse found =
+                asResident(bob).get("/v1/resources?q=" + name + "&from=" + hour(0, 0) + "&until=" + hour(7, 0));
+
+        assertThat(found.text("/items/0/free/start"))
+                .as(found.body())
+                .isEqualTo(hour(4, 9).toString());
+        assertThat(tryToReserve(drills, 3).code()).isEqualTo("taken");
+    }
+
+    @Test
     void warnsADayAheadOnlyThoseWhoGetNoUnit() {
         UUID drills = facility.items("Drill", 2);
         String late = unitsOf(drills).getFirst();

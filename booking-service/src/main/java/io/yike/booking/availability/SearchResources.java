@@ -15,9 +15,11 @@ import io.yike.booking.facilities.domain.Rules;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.time.Span;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -47,12 +49,19 @@ public class SearchResources {
     private final Facilities facilities;
     private final Resources resources;
     private final FindFreeTimes findFreeTimes;
+    private final Clock clock;
 
-    SearchResources(NearbyResources nearby, Facilities facilities, Resources resources, FindFreeTimes findFreeTimes) {
+    SearchResources(
+            NearbyResources nearby,
+            Facilities facilities,
+            Resources resources,
+            FindFreeTimes findFreeTimes,
+            Clock clock) {
         this.nearby = nearby;
         this.facilities = facilities;
         this.resources = resources;
         this.findFreeTimes = findFreeTimes;
+        this.clock = clock;
     }
 
     /// The search criteria.
@@ -218,13 +227,37 @@ public class SearchResources {
     }
 
     /// Returns the first free span that fits a booking which starts within the wanted period.
-    private static Optional<Span> firstFittingSpan(Times times, Span begin, @Nullable Duration length) {
+    private Optional<Span> firstFittingSpan(Times times, Span begin, @Nullable Duration length) {
         return times.free().stream()
+                .flatMap(span -> length == null ? fromFirstLoan(span, begin, times.terms()).stream() : Stream.of(span))
                 .filter(span -> FreeTimes.firstIn(span, length, times.terms())
                         .filter(first -> first.start().isBefore(begin.end()))
                         .filter(first -> length != null || lastsForALoan(span, first.start(), times.terms()))
                         .isPresent())
                 .findFirst();
+    }
+
+    /// A resident's loan by days starts at opening time. A tool that comes free later in a day is therefore offered
+    /// from the next open day.
+    private Optional<Span> fromFirstLoan(Span free, Span begin, TimeConstraints terms) {
+        Rules rules = terms.rules();
+        LoanTerms loan = rules.loan();
+        Instant notBefore =
+                Collections.max(List.of(begin.start(), clock.instant().plus(rules.lead())));
+        // A free span's start is rounded up to a step.
+        Instant takenAt = free.start().minus(rules.step());
+        if (loan == null || takenAt.isBefore(notBefore)) {
+            return Optional.of(free);
+        }
+        LoanCalendar calendar = new LoanCalendar(terms.hours(), terms.zone());
+        return calendar.dayOf(free.start())
+                .datesUntil(calendar.dayOf(free.end()).plusDays(1))
+                .map(day -> calendar.loanOn(day, loan.days(), notBefore))
+                .filter(Optional::isPresent)
+                .map(first -> first.orElseThrow().start())
+                .filter(takenAt::isBefore)
+                .findFirst()
+                .flatMap(start -> Span.find(Collections.max(List.of(start, free.start())), free.end()));
     }
 
     /// Residents borrow a tool with loan days for all of them, so it must stay free until it would be due.
