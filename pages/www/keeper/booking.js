@@ -56,92 +56,93 @@ const cashBack = booking =>
 
 /** @param {Booking} booking */
 export const bookingDetails = booking =>
-  html`<dl class="bill">
-    <div>
-      <dt>${texts.when}</dt>
-      <dd>${spanText(booking)}</dd>
-    </div>
-    <div>
-      <dt>${texts.who}</dt>
-      <dd>${residentLabel(booking)}</dd>
-    </div>
-    ${
-      booking.seriesId
-        ? html`<div>
-            <dt>${texts.what}</dt>
-            <dd><a href="#/series/${booking.seriesId}">${texts.allDates}</a></dd>
-          </div>`
-        : nothing
-    }
-    ${
-      booking.sign
-        ? html`<div>
-            <dt>${texts.sign}</dt>
-            <dd class="sign">${booking.sign}</dd>
-          </div>`
-        : nothing
-    }
-    ${
-      booking.visit?.note
-        ? html`<div>
-            <dt>${texts.note}</dt>
-            <dd class="sign">${booking.visit.note}</dd>
-          </div>`
-        : nothing
-    }
-    ${
-      booking.people > 1
-        ? html`<div>
-            <dt>${texts.howMany}</dt>
-            <dd>${texts.people(booking.people)}</dd>
-          </div>`
-        : nothing
-    }
-    ${
-      booking.charges?.fee.amount
-        ? html`<div>
-            <dt>${texts.fee}</dt>
-            <dd>${formatMoney(booking.charges.fee)}</dd>
-          </div>`
-        : nothing
-    }
-    ${
-      booking.charges?.deposit.amount
-        ? html`<div>
-            <dt>${texts.deposit}</dt>
-            <dd>${formatMoney(booking.charges.deposit)}</dd>
-          </div>`
-        : nothing
-    }
-    ${
-      cashBack(booking)
-        ? html`<div>
-            <dt>${texts.cashBack}</dt>
-            <dd>
-              ${formatMoney({ amount: cashBack(booking), currency: booking.charges?.fee.currency ?? city.currency })}
-            </dd>
-          </div>`
-        : nothing
-    }
-    ${
-      booking.decideBy
-        ? html`<div>
-            <dt>${texts.decideBy}</dt>
-            <dd>${relativeEnd(booking.decideBy)}</dd>
-          </div>`
-        : nothing
-    }
-    ${
-      booking.refused
-        ? html`<div>
-            <dt>${texts.refused}</dt>
-            <dd>
-              ${texts.refusals[booking.refused.reason]}${booking.refused.note ? ` · ${booking.refused.note}` : ''}
-            </dd>
-          </div>`
-        : nothing
-    }
-  </dl>`;
+  html`${booking.delayed && !booking.visit ? html`<p class="note hot">${icon('warn')}<span>${texts.noUnitYet}</span></p>` : nothing}
+    <dl class="bill">
+      <div>
+        <dt>${texts.when}</dt>
+        <dd>${spanText(booking)}</dd>
+      </div>
+      <div>
+        <dt>${texts.who}</dt>
+        <dd>${residentLabel(booking)}</dd>
+      </div>
+      ${
+        booking.seriesId
+          ? html`<div>
+              <dt>${texts.what}</dt>
+              <dd><a href="#/series/${booking.seriesId}">${texts.allDates}</a></dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.sign
+          ? html`<div>
+              <dt>${texts.sign}</dt>
+              <dd class="sign">${booking.sign}</dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.visit?.note
+          ? html`<div>
+              <dt>${texts.note}</dt>
+              <dd class="sign">${booking.visit.note}</dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.people > 1
+          ? html`<div>
+              <dt>${texts.howMany}</dt>
+              <dd>${texts.people(booking.people)}</dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.charges?.fee.amount
+          ? html`<div>
+              <dt>${texts.fee}</dt>
+              <dd>${formatMoney(booking.charges.fee)}</dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.charges?.deposit.amount
+          ? html`<div>
+              <dt>${texts.deposit}</dt>
+              <dd>${formatMoney(booking.charges.deposit)}</dd>
+            </div>`
+          : nothing
+      }
+      ${
+        cashBack(booking)
+          ? html`<div>
+              <dt>${texts.cashBack}</dt>
+              <dd>
+                ${formatMoney({ amount: cashBack(booking), currency: booking.charges?.fee.currency ?? city.currency })}
+              </dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.decideBy
+          ? html`<div>
+              <dt>${texts.decideBy}</dt>
+              <dd>${relativeEnd(booking.decideBy)}</dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.refused
+          ? html`<div>
+              <dt>${texts.refused}</dt>
+              <dd>
+                ${texts.refusals[booking.refused.reason]}${booking.refused.note ? ` · ${booking.refused.note}` : ''}
+              </dd>
+            </div>`
+          : nothing
+      }
+    </dl>`;
 
 /** @typedef {import('../types.js').Damage} Damage */
 /**

@@ -66,7 +66,7 @@ export default {
   isLetIn: (/** @type {string} */ what) => `已开始使用：${what}`,
   isOpen: (/** @type {string} */ what) => `已开门：${what}`,
   people: (/** @type {number} */ count) => `${count} 人`,
-  depositHeld: (/** @type {string} */ sum) => `押金 ${sum} 已冻结`,
+  depositHeld: (/** @type {string} */ sum) => `已收押金 ${sum}`,
   openDoor: '开门',
   letInByKey: '到场',
   typeAtDoor: '门锁离线，请在门上输入备用密码',

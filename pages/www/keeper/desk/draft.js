@@ -14,7 +14,6 @@ const emptyDraft = () => ({
   /** The typed name under which the service has found a reservation. */
   reservedName: '',
   isBesidesReservation: false,
-
   startedOn: '',
   /** Empty for each tool's usual period. */
   dueOn: '',

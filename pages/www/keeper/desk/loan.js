@@ -51,7 +51,6 @@ const settledPhone = settledText();
 function loanRequest() {
   const { units, borrower, startedOn, dueOn, dueTime, isFree, isBesidesReservation } = draft;
   const name = draft.name.trim();
-
   const end =
     dueOn && dueTime
       ? new Date(new WallClock(facilityState.profile?.zone ?? 'UTC').at(dueOn, dueTime)).toISOString()
@@ -60,7 +59,6 @@ function loanRequest() {
     units: units.map(unit => ({ end, ...unit })),
     residentId: borrower?.residentId,
     borrower: !borrower && name && name === draft.reservedName ? { name } : undefined,
-
     startedOn: startedOn || undefined,
     dueOn: dueOn || undefined,
     free: isFree || undefined,
@@ -70,12 +68,34 @@ function loanRequest() {
 
 const currentPreview = () => previews(`${loanNumber} ${JSON.stringify(loanRequest())}`);
 
-/** @returns {Borrower[]} */
-function suggestedBorrowers() {
-  const found = [settledPhone(draft.phone.trim()), settledName(draft.name.trim())].flatMap(
+/** Returns the search results for the typed name and for the typed phone number. */
+const typedMatches = () =>
+  [settledName(draft.name.trim()), settledPhone(draft.phone.trim())].map(
     text => (text && searches(`${loanNumber} ${text}`).value) || [],
   );
-  return [...new Map(found.map(each => [each.residentId, each])).values()];
+
+/** @returns {Borrower[]} */
+const suggestedBorrowers = () => [
+  ...new Map(
+    typedMatches()
+      .reverse()
+      .flat()
+      .map(each => [each.residentId, each]),
+  ).values(),
+];
+
+/**
+ * The booking that needs a unit may be the borrower's own. Returns the preview for the typed person if that is so.
+ * @param {Preview | null} preview
+ */
+function withOwnReservation(preview) {
+  const name = settledName(draft.name.trim());
+  if (draft.borrower || !name || !preview?.units.some(unit => unit.refusal === 'unit_needed')) return preview;
+  const [byName = [], byPhone = []] = typedMatches();
+  const residentId = identify(name, byName, byPhone)?.residentId;
+  const request = { ...loanRequest(), residentId, borrower: residentId ? undefined : { name } };
+  const { value } = previews(`${loanNumber} ${JSON.stringify(request)}`);
+  return value?.units.some(unit => unit.reservation) ? value : preview;
 }
 
 function close() {
@@ -319,8 +339,7 @@ function duePart() {
 
 export function loanCard() {
   const { value, error } = currentPreview();
-  /** @type {Preview | null} */
-  const preview = value;
+  const preview = withOwnReservation(value);
   const cash = preview && cashOf(preview);
   const isReady = preview?.units.every(unit => !unit.refusal) && connection.isUp && !isRunning('loan');
   /** @param {SubmitEvent} event */

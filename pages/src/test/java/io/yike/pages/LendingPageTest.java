@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The walk-in loan, borrowers, loans by days and their renewals.
 class LendingPageTest extends PageTest {
@@ -72,6 +74,16 @@ class LendingPageTest extends PageTest {
                         .formatted(yuan(0))));
         assertThat(page.locator(".loan")).hasCount(0);
         assertThat(page.locator(".find input")).isFocused();
+    }
+
+    @Test
+    void aBookingWithoutAUnitSaysSo() {
+        api.stub("GET /v1/bookings/drill-b", FakeFacility.booking("drill", "confirmed", 9, 185, "'delayed': true,"));
+
+        Page page = open("/keeper/#/booking/drill-b", 390);
+
+        assertThat(page.locator("dialog")).containsText("No unit is available");
+        check(page, "no-unit");
     }
 
     @Test
@@ -234,6 +246,26 @@ class LendingPageTest extends PageTest {
         assertThat(page.locator(".loan")).containsText("Hand out the reservation");
         assertThat(api.received(PREVIEW).at("/borrower/name").asString()).isEqualTo("Lin Xia");
         check(page, "reserved-by-name");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Lin Xia, /borrower/name, Lin Xia", "0042, /residentId, lin"})
+    void theBookingThatNeedsTheOnlyUnitMayBeTheTypedBorrowersOwn(String typed, String field, String value) {
+        String reserved = FakeFacility.booking("drill", "confirmed", 9, 185, "");
+        api.lists(BORROWERS, LIN);
+        previews(0, "{'unitId': 'v', 'warnings': [], 'refusal': 'unit_needed'}");
+        Page page = open("/keeper/", 390);
+        scan(page, "D-02");
+        assertThat(page.locator(".loan")).containsText("Another booking needs");
+
+        previews(
+                0,
+                "{'unitId': 'v', 'warnings': [], 'refusal': 'reserved_already', 'reservation': %s}"
+                        .formatted(reserved));
+        page.getByLabel("Name or member number").fill(typed);
+
+        assertThat(page.locator(".loan")).containsText("Hand out the reservation");
+        page.waitForCondition(() -> api.received(PREVIEW).at(field).asString("").equals(value));
     }
 
     @Test
