@@ -81,7 +81,12 @@ public final class BookedFacility implements AutoCloseable {
         Occupancy occupancy = instantiate(Occupancy.class, jdbc, settings());
         this.findFreeTimes = instantiate(FindFreeTimes.class, resources, occupancy, settings(), clock);
         this.searchResources = instantiate(
-                SearchResources.class, instantiate(NearbyResources.class, jdbc), facilities, resources, findFreeTimes);
+                SearchResources.class,
+                instantiate(NearbyResources.class, jdbc),
+                facilities,
+                resources,
+                findFreeTimes,
+                clock);
         this.facility = facility();
         facilities.add(facility);
         List<UUID> rooms =
