@@ -38,10 +38,10 @@ const headingsOf = ({ reading }) => reading?.columns.map(column => column.headin
  * @param {string} values
  */
 const fieldsText = values =>
-  values.replace(/(?<=^| · )(?:catalogue )?(\w+): (true|false)?/g, (_, field, flag = '') => {
+  values.replace(/(^| · )(?:catalogue )?(\w+): (true|false)?/g, (_, before, field, flag = '') => {
     /** @type {Record<string, string>} */
     const words = { ...common.fields, ...common.flags };
-    return `${words[field] ?? field}: ${words[flag] ?? flag}`;
+    return `${before}${words[field] ?? field}: ${words[flag] ?? flag}`;
   });
 
 /**

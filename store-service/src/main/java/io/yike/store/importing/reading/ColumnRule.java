@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides what each column of a shop's list is. The content decides, and a heading is a hint.
 ///
 /// A column with a known heading keeps its field unless its content contradicts it. Each [kind of list][KnownHeadings]
-/// then
-/// has its own order of steps, and each step gives a field the free column that fits it best. The price is never
+/// then has its own order of steps, and each step gives a field the free column that fits it best. The price is never
 /// guessed: if several columns could hold it, all are returned. `KnownLayoutsTest` has the layouts that the steps and
 /// their thresholds must keep reading.
 final class ColumnRule {
