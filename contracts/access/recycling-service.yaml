@@ -219,6 +219,10 @@ recycling-service:
     any: {operator: monitors the day's collection}
   listDueBins:
     any: {operator: monitors the day's collection}
+  listDayPoints:
+    any: {operator: monitors the day's collection}
+  closeBinProblem:
+    any: {operator: acts on the crews' reports}
   planRoutes:
     any: {operator: plans routes}
   arriveAtStop:

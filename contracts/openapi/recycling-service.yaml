@@ -129,15 +129,20 @@ paths:
     get:
       tags: [Points]
       operationId: listPoints
-      summary: List recycling points, newest first
+      summary: List or search recycling points
       description: >-
-        Needs no token. A stream (the bin for one material) whose last reading is older than 30 minutes is `unknown`, never
+        Needs no token. Only an operator also gets the points that are `residentsOnly`.
+        A stream (the bin for one material) whose last reading is older than 30 minutes is `unknown`, never
         empty. For a sensor, its network's `staleAfterMinutes` applies instead.
       security: []
       parameters:
         - {name: material, in: query, description: 'Return only points that accept this material. Default: all points.', schema: {$ref: '#/components/schemas/Material'}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
+        - {name: q, in: query, description: 'Return only points whose names contain all these words, in any case and with or without accents. Default: all points.', schema: {type: string, maxLength: 100}}
+        - {name: level, in: query, description: 'Return only points in this state. Default: all points.', schema: {$ref: '#/components/schemas/PointLevel'}}
+        - {name: order, in: query, description: 'Default: `newest`.', schema: {$ref: '#/components/schemas/PointOrder'}}
+        - {name: reversed, in: query, description: 'Reverse the order. Default: false.', schema: {type: boolean}}
       responses:
         '200':
           description: One page of results.
@@ -346,7 +351,7 @@ paths:
       operationId: withdrawBinCollection
       summary: Withdraw the request for a crew
       description: >-
-        Role `operator`. The bin stays in its job if it has another cause, or if a crew is already driving there.
+        Role `operator`. The bin stays in its job if it has another cause, or if a crew has already set out for it.
       responses:
         '200':
           description: The bin's point.
@@ -1448,7 +1453,7 @@ paths:
         - {name: decimalMark, in: query, description: "How to read a number such as `1.250`: `point` or `comma` is the decimal mark. Default: what the file's other numbers show, else the custom of the city's country.", schema: {type: string, pattern: '^(point|comma)$'}}
         - {name: encoding, in: query, description: "The encoding of a text file, one of `reading.encodings`. Default: detected from the content. Text that does not decode is refused with `encoding_unclear`.", schema: {type: string, maxLength: 40, pattern: '^[A-Za-z0-9_-]+$'}}
         - {name: sheet, in: query, description: 'The name of the sheet to import, or `*` for all sheets with the same headings. Default: the sheet that fits best.', schema: {type: string, minLength: 1, maxLength: 200}}
-        - {name: answers, in: query, description: 'The answers to the other questions, separated by commas, as in `litres.glass=2500,schedule.glass=every-2`. Default: none.', schema: {type: string, maxLength: 6000, pattern: '^[A-Za-z0-9.,:=_-]*$'}}
+        - {name: answers, in: query, description: 'The answers to the other questions, separated by commas, as in `litres.glass=2500,schedule.glass=every-2`. Default: none.', schema: {type: string, maxLength: 6000}}
         - {$ref: 'common.yaml#/components/parameters/ListRows'}
       requestBody:
         required: true
@@ -3047,6 +3052,44 @@ paths:
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/collection-day/points:
+    get:
+      tags: [CollectionDay]
+      operationId: listDayPoints
+      x-complete: true
+      summary: List the names and places of all points
+      description: Role `operator`. For a map of the day. A retired point is listed as long as it has a job.
+      responses:
+        '200':
+          description: The points.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DayPointList'}
+              example: {items: [{pointId: 01937f3c-0000-7000-8000-00000000b101, name: Compound gate, place: {lat: 31.2304, lng: 121.4737, datum: wgs84}, materialCodes: [glass]}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/stops/{stopId}/close-problem:
+    parameters:
+      - {$ref: '#/components/parameters/StopId'}
+    post:
+      tags: [CollectionDay]
+      operationId: closeBinProblem
+      summary: Close a problem that a crew reported at a point
+      description: >-
+        Role `operator`. It leaves the `problems` of `getCollectionDay`, with earlier reports that say the same about
+        those bins. A bin that was not emptied stays due. Repeating the request has no effect.
+      responses:
+        '204':
+          description: The stop has no open problem.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/collection-day/bins:
     get:
       tags: [CollectionDay]
@@ -3181,7 +3224,7 @@ paths:
       operationId: finishStop
       summary: Finish a stop with an outcome
       description: >-
-        For the crew or an operator. At a point, `collected` and `refused` end the job; after `partly` and `no_access`,
+        For the crew or an operator. At a point, only `collected` ends the job; after any other outcome,
         the job is planned again. At a pickup, every outcome ends the pickup. Repeating the same report returns the
         same response, and `correctStop` changes it. `next` is the crew's next stop.
       requestBody:
@@ -4189,6 +4232,7 @@ components:
         streams: {type: array, maxItems: 9, items: {$ref: '#/components/schemas/NewStream'}, description: 'Bins of the standard materials, one per family. It can be empty if `bins` is not.'}
         bins: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/NewBin'}, description: 'Bins of any of the city''s materials. Default: none.'}
         hours: {type: array, maxItems: 28, description: 'Weekly opening hours. Default: always open.', items: {$ref: '#/components/schemas/PointHours'}}
+        residentsOnly: {type: boolean, description: 'The point is for the residents of its building, and is left out of public lists and maps. Default: false.'}
     PointEdit:
       type: object
       additionalProperties: false
@@ -4198,11 +4242,20 @@ components:
         secondName: {type: string, maxLength: 80, description: 'The name in a second language. Omit it to keep the current value; send an empty string to remove it.'}
         place: {$ref: '#/components/schemas/GeoPoint', description: Location of the recycling point.}
         hours: {type: array, maxItems: 28, description: 'Weekly opening hours. Default: always open.', items: {$ref: '#/components/schemas/PointHours'}}
+        residentsOnly: {type: boolean, description: 'The point is for the residents of its building, and is left out of public lists and maps. Omit it to keep the current value.'}
+    PointLevel:
+      type: string
+      description: '`nearly_full`: a bin has reached the full level. `no_reading`: the point has a device, but no current level.'
+      enum: [nearly_full, no_reading]
+    PointOrder:
+      type: string
+      description: 'The `newest` first, by `name`, the `fullest` first, or by the `next_visit` of a schedule.'
+      enum: [newest, name, fullest, next_visit]
     FullAt:
       type: object
       description: >-
         Forecast of when the bin will be full. It assumes that each hour adds the usual amount for that hour of the week
-        (a mean with capped outliers).
+        (learned from readings up to a day apart).
       required: [at, earliest, latest, errorPercent, hoursKnown]
       properties:
         at: {type: string, format: date-time, description: Forecast time at which the bin is full.}
@@ -4234,7 +4287,7 @@ components:
         nextVisit: {type: string, format: date, description: 'The next scheduled visit, which is in the past while it is overdue. Absent without a schedule.'}
         lastEmptiedAt: {type: string, format: date-time, description: Time of the last complete emptying.}
         causes: {type: array, items: {$ref: '#/components/schemas/BinCause'}, description: Why the bin is due now.}
-        crewOnTheWay: {type: boolean, description: 'A crew is driving there, or has arrived.'}
+        crewOnTheWay: {type: boolean, description: 'A crew has set out for it, or has arrived.'}
         sensorIgnoredUntil: {type: string, format: date-time, description: 'Present while the sensor is stuck, and the level is therefore `unknown`.'}
     RecyclingPoint:
       type: object
@@ -4247,6 +4300,7 @@ components:
         streams: {type: array, items: {$ref: '#/components/schemas/BinStream'}, description: 'The same list as `bins`.'}
         bins: {type: array, items: {$ref: '#/components/schemas/BinStream'}, description: 'All bins, oldest first.'}
         hours: {type: array, items: {$ref: '#/components/schemas/PointHours'}, description: Weekly opening hours. Empty if the point is always open.}
+        residentsOnly: {type: boolean, description: 'The point is for the residents of its building. Only those who have its link find it.'}
         registeredAt: {type: string, format: date-time, description: Time at which the point was registered.}
         retiredAt: {type: string, format: date-time, description: Time at which the point was retired and stopped accepting drop-offs. Absent for an active point.}
     RecyclingPointPage:
@@ -5228,6 +5282,51 @@ components:
         materials: {type: array, items: {$ref: '#/components/schemas/MaterialDay'}, description: Each material that has bins.}
         nextDays: {type: array, items: {$ref: '#/components/schemas/NextCollectionDay'}, description: The seven days after today.}
         unplannedPickups: {type: array, items: {$ref: '#/components/schemas/UnplannedPickup'}, description: Today's pickups that fit into no crew's day.}
+        problems: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/ReportedProblem'}, description: 'The 200 newest open problems that crews have reported at points, also on earlier days.'}
+        crewsOffRoad: {type: array, items: {$ref: '#/components/schemas/CrewOffRoad'}, description: The crews whose shift is suspended.}
+    BinProblem:
+      type: string
+      description: >-
+        What a crew found at a point. An operator sees it until it is closed. `access_blocked` also ends when the bins are
+        no longer due, and `vehicle_full` is not shown.
+      enum: [access_blocked, wrong_waste, damaged, vehicle_full, hazardous, other]
+    ReportedProblem:
+      type: object
+      required: [stopId, pointId, crewId, problem, photoIds, reportedAt]
+      properties:
+        stopId: {type: string, format: uuid, description: The stop whose report it is.}
+        pointId: {type: string, format: uuid, description: ID of the recycling point.}
+        crewId: {type: string, format: uuid, description: ID of the crew.}
+        materialCode: {$ref: '#/components/schemas/MaterialCode', description: 'The material of the bins. Absent if the crew had no access to the point.'}
+        problem: {$ref: '#/components/schemas/BinProblem'}
+        reason: {type: string, description: The crew's own words.}
+        photoIds: {type: array, description: IDs of the crew's photos., items: {type: string, format: uuid}}
+        reportedAt: {type: string, format: date-time, description: Time of the report.}
+    CrewOffRoad:
+      type: object
+      required: [crewId, name, reason, since, loadedGrams]
+      properties:
+        crewId: {type: string, format: uuid, description: ID of the crew.}
+        name: {type: string, description: Name of the crew.}
+        secondName: {type: string, description: The name in a second language.}
+        reason: {type: string, description: Why it is off the road.}
+        since: {type: string, format: date-time, description: Time at which its shift was suspended.}
+        loadedGrams: {type: integer, format: int64, description: 'The load that is still on board, in grams.'}
+    DayPoint:
+      type: object
+      required: [pointId, name, place, materialCodes]
+      properties:
+        pointId: {type: string, format: uuid, description: ID of the recycling point.}
+        name: {type: string, description: Name of the recycling point.}
+        secondName: {type: string, description: The name in a second language.}
+        place: {$ref: '#/components/schemas/GeoPoint', description: Location of the recycling point.}
+        materialCodes: {type: array, items: {$ref: '#/components/schemas/MaterialCode'}, description: The materials of its bins.}
+        closed: {type: boolean, description: 'The point is closed now. Default: false.'}
+    DayPointList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/DayPoint'}, description: The points.}
     MaterialDay:
       type: object
       description: One material's day. The four states add up to its bins that are due today.
@@ -5300,6 +5399,7 @@ components:
         visitAt: {type: string, format: date-time, description: 'When the crew is expected, or when it emptied the bin.'}
         retryAt: {type: string, format: date-time, description: The earliest next attempt after a failed one.}
         unplanned: {$ref: '#/components/schemas/UnplannedWhy'}
+        failure: {type: string, description: The reason that a crew gave when it did not empty the bin.}
     DueBinList:
       type: object
       required: [items]
@@ -5319,7 +5419,7 @@ components:
         pointId: {type: string, format: uuid, description: The recycling point to empty. Absent for a pickup.}
         pickupId: {type: string, format: uuid, description: The pickup to collect. Absent for a recycling point.}
         state: {$ref: '#/components/schemas/CollectionJobState'}
-        urgency: {type: integer, format: int32, description: 'Priority from 1 to 10, where 10 is a full bin or a missed pickup. If not all jobs fit, those with lower priority stay unplanned.'}
+        urgency: {type: integer, format: int32, description: 'From 1 to 10, where 10 is a full bin or a missed pickup. If not all jobs fit, pickups go first, then full and requested bins, then those that are soon full, and then the others by urgency.'}
         bins: {type: array, items: {$ref: '#/components/schemas/CollectionCause'}, description: 'The bins that need emptying, each with the cause.'}
         unplanned: {$ref: '#/components/schemas/UnplannedWhy'}
         raisedAt: {type: string, format: date-time, description: Time at which the job was created.}
@@ -5467,6 +5567,7 @@ components:
         weightEstimated: {type: boolean, description: 'The weight at a point is an estimate. Default: false.'}
         refusedLines: {type: array, maxItems: 50, items: {type: integer, format: int32, minimum: 1, maximum: 50}, description: 'Numbers of the refused pickup lines, for the outcome `partly`.'}
         reason: {type: string, minLength: 3, maxLength: 200, pattern: '^[\s\S]*\S[\s\S]*$', description: Why the collection was incomplete or failed.}
+        problem: {$ref: '#/components/schemas/BinProblem', description: 'What the crew found at a point, also if it emptied the bins. Default: `access_blocked` after `no_access`, none after `collected`, and otherwise `other`.'}
         photoIds: {type: array, maxItems: 10, description: IDs of photos stored in dispatch-service., items: {type: string, format: uuid}}
         happenedAt: {type: string, format: date-time, description: 'Time of the action, at most 24 hours ago. Default: now.'}
         collectedQuantities: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/CollectedQuantity'}, description: 'For the outcome `partly`: how many items of a line were collected. Default for each line: all.'}

@@ -88,9 +88,9 @@ yike:
       locked-for: 10m
     collecting:
       every: 2s
-      filling: 50
+      filling: 20
       full: 80
-      look-ahead: 12h
+      look-ahead: 195m
       forecast-every: 30m
       visit-silent-after: 12h
       per-stop: 5m

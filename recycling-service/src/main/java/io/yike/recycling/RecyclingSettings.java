@@ -68,15 +68,17 @@ public record RecyclingSettings(
     ///
     /// @param every Poll interval for full bins.
     /// @param filling Fill level from which a bin gets a forecast, in percent.
-    /// @param full Fill level at which a bin counts as full, in percent.
-    /// @param lookAhead A bin that is forecast to be full within this time counts as soon full.
-    /// @param forecastEvery Interval between forecasts for one bin.
+    /// @param full Fill level at which a bin without a forecast gets a crew, in percent. With a forecast,
+    ///     the crew should come before the bin has 10 points more.
+    /// @param lookAhead Working time that crews need to reach a bin. Nights and days off do not count.
+    /// @param forecastEvery Least interval between forecasts for a bin that is far from full.
     /// @param visitSilentAfter Age of its last fill level at which a bin with a silent sensor gets a crew.
     /// @param perStop Assumed working time at every stop. Consecutive jobs at one point need it once.
     /// @param perBin Additional working time for each bin.
     /// @param perLine Additional working time for each line of a pickup.
     /// @param unloading Assumed working time at the plant.
-    /// @param retryAfter Delay before a job that a crew could not complete is planned again.
+    /// @param retryAfter Delay before a job that a crew could not complete is planned again. After a
+    ///     second visit in vain, it waits for the next day.
     /// @param lateBy A crew that has not started its shift this long after the scheduled start gets no
     ///     route.
     /// @param correctWithin How long a crew can correct its own report. An operator always can.

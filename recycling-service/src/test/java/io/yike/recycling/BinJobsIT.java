@@ -4,6 +4,7 @@ import static io.yike.recycling.CrewVisits.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -43,9 +44,10 @@ class BinJobsIT extends WithBins {
         UUID crewId = crew(Map.of());
         UUID point = point(0, bin(2500));
         RecyclingFixture.Bin sensor = sensor(point, 0);
-        startShift(crewId);
         report(sensor, 100);
         route(crewId);
+        city.pass(Duration.ofMinutes(1));
+        startShift(crewId);
 
         report(sensor, 10);
 
@@ -54,6 +56,51 @@ class BinJobsIT extends WithBins {
         assertThat(binAt(point, 0).path("crewOnTheWay").asBoolean()).isTrue();
         visit(crewId, route(crewId).path(0), RecyclingFixture.failed("no_access"));
         assertThat(openJobs(point)).isEmpty();
+    }
+
+    @Test
+    void anIdleCrewKeepsNoTripForAFalseReading() {
+        UUID crewId = crew(Map.of());
+        UUID point = point(0, bin(2500));
+        RecyclingFixture.Bin sensor = sensor(point, 0);
+        startShift(crewId);
+        report(sensor, 99);
+        assertThat(route(crewId)).hasSize(1);
+        assertThat(binAt(point, 0).path("crewOnTheWay").asBoolean()).isFalse();
+
+        report(sensor, 32);
+
+        assertThat(openJobs(point)).isEmpty();
+        assertThat(route(crewId)).isEmpty();
+    }
+
+    /// Reports a level every 2.5 hours for two days, at a steady rate that ends with this level.
+    private void fillSteadily(RecyclingFixture.Bin sensor, double perHour, double percent) {
+        for (int step = 20; step >= 0; step--) {
+            String at = city.now().minus(Duration.ofMinutes(150L * step)).toString();
+            ok(city.reportReadings(sensor, Map.of("measuredAt", at, "fillPercent", percent - perHour * 2.5 * step)));
+        }
+    }
+
+    @Test
+    void aBinThatWouldOverflowAtTheWeekendIsEmptiedOnFriday() {
+        crew(Map.of());
+        goTo(monday.plusDays(4), 12);
+        UUID point = point(0, bin(2500), bin(2500));
+        RecyclingFixture.Bin fast = sensor(point, 0);
+        fillSteadily(fast, 1, 55);
+        RecyclingFixture.Bin slow = sensor(point, 1);
+        fillSteadily(slow, 0.05, 82);
+        assertThat(causes(point, 0)).as("a crew could still come later today").isEmpty();
+
+        goTo(monday.plusDays(4), 14);
+        report(fast, 57);
+        report(slow, 82);
+
+        assertThat(causes(point, 0)).containsExactly("soon_full");
+        assertThat(causes(point, 1)).as("it has room until next week").isEmpty();
+        report(fast, 21);
+        assertThat(causes(point, 0)).isEmpty();
     }
 
     @Test

@@ -478,7 +478,7 @@ class CollectingIT extends RecyclingTestBase {
     }
 
     @Test
-    void aJobThatFailedIsTriedAgainLaterAndOneThatWasRefusedIsNot() {
+    void aJobThatFailedIsTriedAgainLaterAndStaysOpenAfterARefusal() {
         UUID crewId = city.startedCrew();
         Bin bin = city.bin();
         reportFull(bin);
@@ -501,7 +501,8 @@ class CollectingIT extends RecyclingTestBase {
         clock.advance(Duration.ofMinutes(10));
         reportFull(bin);
         runCollectingLoop();
-        assertThat(jobsOf(bin.pointId())).isEmpty();
+        assertThat(jobsOf(bin.pointId())).hasSize(1);
+        assertThat(route(crewId)).isEmpty();
     }
 
     @Test
@@ -1182,7 +1183,7 @@ class CollectingIT extends RecyclingTestBase {
             jdbc.sql("""
                     WITH point AS (
                         INSERT INTO recycling_point (point_id, name, latitude, longitude, registered_at)
-                        SELECT gen_random_uuid(), 'Half full', 31.2, 121.4, :now FROM generate_series(1, 60)
+                        SELECT gen_random_uuid(), 'Half full', 31.2, 121.4, :now FROM generate_series(1, 240)
                         RETURNING point_id),
                     bin AS (
                         INSERT INTO recycling_bin (bin_id, point_id, material, material_code, volume_litres)
@@ -1194,10 +1195,10 @@ class CollectingIT extends RecyclingTestBase {
             return halfFullForecasts();
         });
 
-        assertThat(forecasts).isBetween(1L, 25L);
+        assertThat(forecasts).isBetween(1L, 100L);
         createJobs.run();
         createJobs.run();
-        assertThat(halfFullForecasts()).isEqualTo(60);
+        assertThat(halfFullForecasts()).isEqualTo(240);
     }
 
     private long halfFullForecasts() {

@@ -66,6 +66,41 @@ class PointListsIT extends RecyclingTestBase {
     }
 
     @Test
+    void asksWhichValueMarksThePointsOfOneBuilding() {
+        String file = """
+                lat,lng,name,material,litres,Přístup
+                31.19101,121.49101,STREET A,glass,1100,volně
+                31.19202,121.49202,STREET B,paper,1100,
+                31.19202,121.49202,STREET B,glass,1100,obyvatelům domu
+                31.19303,121.49303,STREET C,glass,1100,volně
+                """;
+        assertThat(upload("answers=datum=wgs84", file).text("/fields/0/field")).isEqualTo("residentsOnly");
+
+        confirm(file);
+
+        assertThat(residentsOnly()).containsExactly(street + " B");
+    }
+
+    @Test
+    void anEmptyCellCanMarkThePointsOfOneBuilding() {
+        confirm("""
+                lat,lng,name,material,litres,Public
+                31.19404,121.49404,STREET A,glass,1100,x
+                31.19404,121.49404,STREET A,paper,1100,
+                31.19505,121.49505,STREET B,glass,1100,
+                """, "residentsOnly=empty");
+
+        assertThat(residentsOnly()).containsExactly(street + " B");
+    }
+
+    private List<String> residentsOnly() {
+        return jdbc.sql("SELECT name FROM recycling_point WHERE residents_only AND strpos(name, ?) > 0")
+                .param(street)
+                .query((row, _) -> String.valueOf(row.getString(1)))
+                .list();
+    }
+
+    @Test
     void rowsThatCountBinsFormPointsAndASecondImportOnlyAddsAndUpdates() {
         String file = """
                 Latitude,Longitude,OBJECTID,PONTO_LOCAL,CONTENTOR_RESiDUO,CONTENTOR_CAPACIDADE,CONTENTOR_QT,CONTENTOR_TOTAL_LITROS

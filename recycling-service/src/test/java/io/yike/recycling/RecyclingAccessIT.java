@@ -198,6 +198,11 @@ class RecyclingAccessIT {
                                     .has(2));
                     return by(OPERATOR).get(path);
                 })
+                .on("listDayPoints")
+                .withRows(() -> {
+                    severalTimes(_ -> city.point());
+                    return by(OPERATOR).get("/v1/collection-day/points");
+                })
                 .on("listCrewDependents")
                 .withRows(() -> {
                     Map<String, Object> island = Map.of("lat", 20.0, "lng", 110.0);
@@ -694,6 +699,8 @@ class RecyclingAccessIT {
                 "correctStop",
                 city::startedCrew,
                 (call, id) -> call.post(finishedStop.apply(id) + "/corrections", CrewVisits.correction("refused")));
+        walk.on("closeBinProblem")
+                .as(Role.OPERATOR, () -> by(OPERATOR).post(finishedStop.apply(city.startedCrew()) + "/close-problem"));
         walk.on("listCrewDependents")
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/crews/" + city.newCrew(Map.of()) + "/dependents"));
         walk.on("transferCrewLoad")
@@ -750,6 +757,8 @@ class RecyclingAccessIT {
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/collection-day"))
                 .on("listDueBins")
                 .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/collection-day/bins"))
+                .on("listDayPoints")
+                .as(Role.OPERATOR, () -> by(OPERATOR).get("/v1/collection-day/points"))
                 .on("planRoutes")
                 .as(Role.OPERATOR, () -> {
                     stopPlanning(city);

@@ -51,7 +51,12 @@ class SchedulesIT extends WithBins {
         assertThat(points.stream().map(this::nextVisit)).containsExactlyElementsOf(days);
 
         crew(Map.of("weekdays", List.of("sat")));
-        assertThat(points.stream().map(this::nextVisit)).contains(monday.plusDays(5));
+        createJobs.run();
+        assertThat(points.stream()
+                        .map(point -> binAt(point, 0).at("/visitWeekdays/0").asString()))
+                .contains("sat");
+        IntStream.range(0, 10)
+                .forEach(index -> assertThat(nextVisit(points.get(index))).isBeforeOrEqualTo(days.get(index)));
     }
 
     @Test
@@ -151,7 +156,7 @@ class SchedulesIT extends WithBins {
     }
 
     @Test
-    void aCorrectedEmptyingMakesTheVisitDueAgainAndARefusalEndsIt() {
+    void aCorrectedEmptyingMakesTheVisitDueAgainAlsoAfterARefusal() {
         UUID crewId = crew(Map.of());
         UUID point = pointOn("mon");
         startShift(crewId);
@@ -164,8 +169,8 @@ class SchedulesIT extends WithBins {
         assertThat(causes(point, 0)).containsExactly("scheduled");
         assertThat(binAt(point, 0).has("lastEmptiedAt")).isFalse();
         ok(city.operator().post(stop + "/corrections", CrewVisits.correction("refused")));
-        assertThat(openJobs(point)).isEmpty();
-        assertThat(nextVisit(point)).isEqualTo(monday.plusDays(7));
+        assertThat(openJobs(point)).hasSize(1);
+        assertThat(nextVisit(point)).isEqualTo(monday);
     }
 
     @Test

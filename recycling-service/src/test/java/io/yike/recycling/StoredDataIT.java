@@ -31,7 +31,15 @@ class StoredDataIT extends StoredDataTest {
                 "V1000__fill_job_causes.sql",
                 List.of("UPDATE collection_job_bin SET causes = ARRAY[cause], main_cause = cause WHERE causes IS NULL"),
                 "V1001__drop_parent_tables.sql",
-                List.of("DROP TABLE bin, collection_job"));
+                List.of("DROP TABLE bin, collection_job"),
+                "V1020__problems_and_forecasts.sql",
+                List.of("""
+                        UPDATE bin_forecast SET full_at = NULL WHERE bin_id NOT IN (
+                            SELECT bin_id FROM collection_job_bin JOIN recycling_job USING (job_id) WHERE state = 'open')
+                        """, """
+                        INSERT INTO bin_forecast (bin_id, computed_at) SELECT bin_id, filled_at FROM bin_state
+                        WHERE filled_at IS NOT NULL AND bin_id NOT IN (SELECT bin_id FROM bin_forecast)
+                        """));
     }
 
     @Test

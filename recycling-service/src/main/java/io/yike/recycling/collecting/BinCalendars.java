@@ -27,8 +27,7 @@ class BinCalendars {
 
     private static final String SCHEDULED_BINS = """
             SELECT bin_id, material_code, latitude, longitude, coalesce(bin.schedule, m.schedule) AS wanted,
-                greatest(emptied_at, refused_at) AS visited_at,
-                coalesce(refused_at > coalesce(emptied_at, '-infinity'), false) AS was_refused
+                greatest(emptied_at, refused_at) AS visited_at
             FROM recycling_bin bin JOIN material m ON m.code = bin.material_code JOIN recycling_point p USING (point_id)
             WHERE removed_at IS NULL AND retired_at IS NULL AND coalesce(bin.schedule, m.schedule) IS NOT NULL""";
 
@@ -45,7 +44,7 @@ class BinCalendars {
 
     /// A bin with the schedule that it should follow.
     ///
-    /// @param visitedAt its last complete emptying or refusal
+    /// @param visitedAt its last complete emptying, or a stored refusal that ended its job
     /// @param calendar null if it has none yet, like `basis`
     /// @param isNewSchedule whether the calendar was made for another schedule
     record ScheduledBin(
@@ -53,7 +52,6 @@ class BinCalendars {
             Coordinate place,
             Schedule schedule,
             @Nullable Instant visitedAt,
-            boolean wasRefused,
             @Nullable BinCalendar calendar,
             @Nullable Basis basis,
             boolean isNewSchedule) {}
@@ -97,7 +95,6 @@ class BinCalendars {
                             new Coordinate(row.real("latitude"), row.real("longitude")),
                             StoredSchedules.schedule(row.text("wanted")),
                             row.findInstant("visited_at").orElse(null),
-                            row.flag("was_refused"),
                             hasCalendar ? calendar(row) : null,
                             hasCalendar ? new Basis(row.integer("crew_weekdays"), row.integer("holidays_hash")) : null,
                             row.flag("is_new"));

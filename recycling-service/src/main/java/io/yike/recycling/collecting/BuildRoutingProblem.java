@@ -17,6 +17,7 @@ import io.yike.recycling.routes.DayPlan;
 import io.yike.recycling.routes.DayProblem;
 import io.yike.recycling.routes.Job;
 import io.yike.recycling.routes.Plan;
+import io.yike.recycling.routes.Priority;
 import io.yike.recycling.routes.Regions;
 import io.yike.recycling.routes.RoutingProblem;
 import io.yike.recycling.routes.Vehicle;
@@ -242,7 +243,8 @@ class BuildRoutingProblem {
                             job.grams(),
                             job.litres(),
                             job.skills(),
-                            job.urgency()));
+                            job.urgency(),
+                            job.priority()));
         }
         return new Plan.Route(vehicle, remaining, fixed);
     }
@@ -276,7 +278,15 @@ class BuildRoutingProblem {
                 (int) Math.min(job.grams(), Integer.MAX_VALUE),
                 (int) Math.min(job.litres(), Integer.MAX_VALUE),
                 materialBits,
-                job.urgency());
+                job.urgencyOn(today.day()),
+                binsPriority(job));
+    }
+
+    private static Priority binsPriority(CollectionJob job) {
+        if (job.isUrgent()) {
+            return Priority.URGENT;
+        }
+        return job.isSoonFull() ? Priority.SOON_FULL : Priority.ROUTINE;
     }
 
     /// Builds the routing job of a pickup. Its time window is the pickup's slot; an overdue or missed pickup can
@@ -298,7 +308,8 @@ class BuildRoutingProblem {
                 (int) Math.min(
                         pickup.lines().stream().mapToLong(line -> line.litres()).sum(), Integer.MAX_VALUE),
                 skillBits(Skill.neededFor(PickupNeeds.of(pickup))),
-                job.urgency());
+                job.urgency(),
+                Priority.BOOKED);
     }
 
     private static int skillBits(Collection<Skill> skills) {

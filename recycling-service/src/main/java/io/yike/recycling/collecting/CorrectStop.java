@@ -36,6 +36,7 @@ public class CorrectStop {
     private final Jobs jobs;
     private final Pickups pickups;
     private final StopLoads loads;
+    private final BinProblems problems;
     private final RecordPickupOutcome recordOutcome;
     private final CorrectPickupOutcome correctOutcome;
     private final RecordCustody recordCustody;
@@ -50,6 +51,7 @@ public class CorrectStop {
             Jobs jobs,
             Pickups pickups,
             StopLoads loads,
+            BinProblems problems,
             RecordPickupOutcome recordOutcome,
             CorrectPickupOutcome correctOutcome,
             RecordCustody recordCustody,
@@ -62,6 +64,7 @@ public class CorrectStop {
         this.jobs = jobs;
         this.pickups = pickups;
         this.loads = loads;
+        this.problems = problems;
         this.recordOutcome = recordOutcome;
         this.correctOutcome = correctOutcome;
         this.recordCustody = recordCustody;
@@ -153,17 +156,12 @@ public class CorrectStop {
             return new StopAnswer.Denied(StopAnswer.StopRefusal.STOCK_INSUFFICIENT);
         }
         save(correction, corrected, point, wrong, right);
-        JobState state = switch (report.outcome()) {
-            case COLLECTED -> JobState.COLLECTED;
-            case REFUSED -> JobState.REFUSED;
-            case PARTLY, NO_ACCESS -> JobState.OPEN;
-        };
+        problems.correct(stop.id(), report);
+        JobState state = report.outcome() == Stop.StopOutcome.COLLECTED ? JobState.COLLECTED : JobState.OPEN;
         List<UUID> changedCrews = new ArrayList<>(List.of(stop.crewId()));
         if (jobs.correct(stop, state, correction.finishedAt())) {
             if (state == JobState.OPEN) {
-                jobs.retry(
-                        stop.jobId(),
-                        correction.finishedAt().plus(settings.collecting().retryAfter()));
+                jobs.retryAfterVisit(stop.jobId(), correction.finishedAt());
             } else {
                 changedCrews.addAll(stops.dropOtherStopsOfJob(stop));
             }

@@ -4,7 +4,6 @@ import io.yike.kit.holidays.CityHolidays;
 import io.yike.kit.id.Ids;
 import io.yike.recycling.collecting.domain.DueBin;
 import io.yike.recycling.collecting.domain.Fleet;
-import io.yike.recycling.forecast.Forecast;
 import io.yike.recycling.points.Materials;
 import io.yike.recycling.telemetry.ForecastFullness;
 import io.yike.recycling.telemetry.Readings;
@@ -20,12 +19,12 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class CreateCollectionJobs {
 
-    /// The urgency of a booked pickup. It is promised to a resident, so it is nearly as urgent as a full bin.
+    /// The urgency of a booked pickup among the pickups, which go before all bins.
     private static final int PICKUP_URGENCY = 9;
 
     /// The maximum number of forecasts in one run, because each reads four weeks of data while the job lock is
     /// held. Further bins wait for later runs.
-    private static final int MAX_FORECASTS_PER_RUN = 25;
+    private static final int MAX_FORECASTS_PER_RUN = 100;
 
     private final Jobs jobs;
     private final NewCauses newCauses;
@@ -71,12 +70,11 @@ public class CreateCollectionJobs {
     public void run() {
         jobs.lockJobCreation();
         Instant now = clock.instant();
-        readings.of(newCauses.listToForecast(now, MAX_FORECASTS_PER_RUN))
-                .forEach((binId, state) -> newCauses.saveForecast(
-                        binId,
-                        now,
-                        forecastFullness.of(state).map(Forecast::fullAt).orElse(null)));
-        List<UUID> changedCrews = new ArrayList<>(updateBins(now));
+        Fleet fleet = fleet();
+        readings.of(newCauses.listToForecast(fleet, now, MAX_FORECASTS_PER_RUN))
+                .forEach((_, state) -> newCauses.saveForecast(
+                        state, now, forecastFullness.atLimit(state).orElse(null)));
+        List<UUID> changedCrews = new ArrayList<>(updateBins(fleet, now));
         changedCrews.addAll(jobs.voidEndedPickups(now));
         changedCrews.addAll(jobs.replanChangedPickups());
         jobs.listWaitingPickups()
@@ -96,12 +94,15 @@ public class CreateCollectionJobs {
         } else {
             binJobs.withdrawRequest(binId, now);
         }
-        changedCrews.addAll(updateBins(now));
+        changedCrews.addAll(updateBins(fleet(), now));
         routeChanges.publish(changedCrews, now);
     }
 
-    private List<UUID> updateBins(Instant now) {
-        Fleet fleet = new Fleet(crews.listCrews(), materials.list(), holidays.dates());
+    private Fleet fleet() {
+        return new Fleet(crews.listCrews(), materials.list(), holidays.dates());
+    }
+
+    private List<UUID> updateBins(Fleet fleet, Instant now) {
         calendars.update(fleet, now);
         return binJobs.update(fleet, now);
     }

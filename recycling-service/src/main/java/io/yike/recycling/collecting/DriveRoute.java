@@ -45,6 +45,7 @@ public class DriveRoute {
     private final TransactionTemplate transactions;
     private final CorrectPickupOutcome correctOutcome;
     private final StopLoads loads;
+    private final BinProblems problems;
     private final RecyclingSettings settings;
     private final Clock clock;
 
@@ -59,6 +60,7 @@ public class DriveRoute {
             TransactionTemplate transactions,
             CorrectPickupOutcome correctOutcome,
             StopLoads loads,
+            BinProblems problems,
             RecyclingSettings settings,
             Clock clock) {
         this.crews = crews;
@@ -71,6 +73,7 @@ public class DriveRoute {
         this.transactions = transactions;
         this.correctOutcome = correctOutcome;
         this.loads = loads;
+        this.problems = problems;
         this.settings = settings;
         this.clock = clock;
     }
@@ -250,18 +253,18 @@ public class DriveRoute {
                 new Holder(Holder.Kind.POINT, Objects.requireNonNull(stop.pointId())),
                 new Holder(Holder.Kind.CREW, stop.crewId()),
                 loads.goodsOfPoint(finished));
-        switch (report.outcome()) {
-            case COLLECTED -> endJob(stop, JobState.COLLECTED, at);
-            case REFUSED -> endJob(stop, JobState.REFUSED, at);
-            case PARTLY, NO_ACCESS ->
-                jobs.retry(stop.jobId(), at.plus(settings.collecting().retryAfter()));
+        problems.report(stop.id(), report);
+        if (report.outcome() == Stop.StopOutcome.COLLECTED) {
+            endJob(stop, at);
+        } else {
+            jobs.retryAfterVisit(stop.jobId(), at);
         }
         return done(finished);
     }
 
     /// Ends the job. If the report came late, another crew may have been assigned to it, and loses that stop.
-    private void endJob(Stop stop, JobState state, Instant at) {
-        jobs.end(List.of(stop.jobId()), state, at);
+    private void endJob(Stop stop, Instant at) {
+        jobs.end(List.of(stop.jobId()), JobState.COLLECTED, at);
         if (stop.state() == Stop.State.DROPPED) {
             routeChanges.publish(stops.dropOtherStopsOfJob(stop), clock.instant());
         }

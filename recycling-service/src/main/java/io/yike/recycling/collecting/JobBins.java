@@ -27,16 +27,21 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class JobBins {
 
-    /// The points that a crew on its shift is at or driving to, with the crew's planned stops there.
-    private static final String UNDER_WAY = """
-            SELECT s.job_id FROM stop s JOIN recycling_job j USING (job_id)
-                JOIN (
-                    SELECT DISTINCT ON (t.crew_id) t.crew_id, k.point_id
+    /// The jobs at each crew's next point. The crew has set out if it has done something since it got the stop: started
+    /// its shift, or finished another stop. An idle crew may not even have seen it.
+    private static final String NEXT = """
+            SELECT s.job_id, next.has_set_out FROM stop s JOIN recycling_job j USING (job_id) JOIN (
+                SELECT first.*, state = 'arrived' OR coalesce(assigned_at, '-infinity') < greatest(started_at, (
+                        SELECT max(finished_at) FROM stop done WHERE done.crew_id = first.crew_id AND done.day = first.day)
+                    ) AS has_set_out
+                FROM (
+                    SELECT DISTINCT ON (t.crew_id) t.crew_id, t.day, t.state, t.assigned_at, w.started_at, k.point_id
                     FROM stop t JOIN recycling_job k USING (job_id) LEFT JOIN crew_shift w USING (crew_id, day)
                     WHERE t.state IN ('planned', 'arrived')
-                      AND (t.state = 'arrived' OR (w.ended_at IS NULL AND w.started_at > :now::timestamptz - interval '1 day'))
-                    ORDER BY t.crew_id, t.state COLLATE pg_c_utf8, t.planned_at, t.position) AS next
-                ON next.crew_id = s.crew_id AND next.point_id = j.point_id
+                        AND (t.state = 'arrived'
+                            OR (w.ended_at IS NULL AND w.started_at > :now::timestamptz - interval '1 day'))
+                    ORDER BY t.crew_id, t.state COLLATE pg_c_utf8, t.planned_at, t.position) AS first
+                ) AS next ON next.crew_id = s.crew_id AND next.point_id = j.point_id
             WHERE s.state IN ('planned', 'arrived')""";
 
     private final JdbcClient jdbc;
@@ -47,13 +52,15 @@ public class JobBins {
 
     /// An open job at a point.
     ///
-    /// @param isUnderWay whether its crew is at the point or driving there
+    /// @param isNext whether its point is the next one of a crew on its shift
+    /// @param isUnderWay whether that crew has set out or arrived
     /// @param hasStop whether it is on a route
     /// @param isDelayed whether it waits for another attempt
     record OpenJob(
             UUID id,
             UUID pointId,
             int urgency,
+            boolean isNext,
             boolean isUnderWay,
             boolean hasStop,
             boolean isDelayed,
@@ -69,10 +76,13 @@ public class JobBins {
     List<OpenJob> listOpen(Instant now) {
         Map<UUID, OpenJob> jobs = new LinkedHashMap<>();
         jdbc.sql("""
-                SELECT j.job_id, j.point_id, j.urgency, j.not_before > :now AS delayed, j.job_id IN (%s) AS under_way,
+                WITH next AS MATERIALIZED (%s)
+                SELECT j.job_id, j.point_id, j.urgency, j.not_before > :now AS delayed,
+                    j.job_id IN (SELECT job_id FROM next) AS is_next,
+                    j.job_id IN (SELECT job_id FROM next WHERE has_set_out) AS under_way,
                     j.job_id IN (SELECT job_id FROM stop WHERE state IN ('planned', 'arrived')) AS has_stop,
                     b.bin_id, bin.material_code, b.causes, s.fill_percent,
-                    f.computed_at, f.full_at, c.next_visit,
+                    f.full_at, c.next_visit,
                     b.bin_id IN (SELECT bin_id FROM stuck_alarm WHERE cleared_at IS NULL) AS stuck,
                     b.bin_id IN (SELECT bin_id FROM silent_alarm WHERE cleared_at IS NULL) AS silent
                 FROM recycling_job j JOIN collection_job_bin b USING (job_id) JOIN recycling_bin bin USING (bin_id)
@@ -80,7 +90,7 @@ public class JobBins {
                     LEFT JOIN bin_calendar c USING (bin_id)
                 WHERE j.state = 'open'
                 ORDER BY j.raised_at, j.job_id, b.bin_id
-                """.formatted(UNDER_WAY))
+                """.formatted(NEXT))
                 .param("now", Row.utc(now))
                 .query(Row.to(row -> Map.entry(job(row), dueBin(row))))
                 .list()
@@ -93,7 +103,8 @@ public class JobBins {
     public Map<UUID, BinVisits> findVisits(Collection<UUID> binIds, Instant now) {
         return jdbc
                 .sql("""
-                        SELECT *, coalesce(open.job_id IN (%s), false) AS under_way,
+                        SELECT *,
+                            coalesce(open.job_id IN (SELECT job_id FROM (%s) AS next WHERE has_set_out), false) AS under_way,
                             coalesce(open.open_causes, '{}') AS causes
                         FROM (SELECT bin_id, emptied_at FROM recycling_bin WHERE bin_id = ANY (:ids)) AS bin
                             LEFT JOIN bin_calendar USING (bin_id)
@@ -101,7 +112,7 @@ public class JobBins {
                                 SELECT job_id, bin_id, b.causes AS open_causes
                                 FROM recycling_job j JOIN collection_job_bin b USING (job_id) WHERE j.state = 'open'
                             ) AS open USING (bin_id)
-                        """.formatted(UNDER_WAY))
+                        """.formatted(NEXT))
                 .param("ids", binIds.toArray(UUID[]::new))
                 .param("now", Row.utc(now))
                 .query(Row.to(row -> Map.entry(
@@ -198,6 +209,7 @@ public class JobBins {
                 row.uuid("job_id"),
                 row.uuid("point_id"),
                 row.integer("urgency"),
+                row.flag("is_next"),
                 row.flag("under_way"),
                 row.flag("has_stop"),
                 row.flag("delayed"),
@@ -212,7 +224,6 @@ public class JobBins {
                 row.findReal("fill_percent").orElse(null),
                 row.flag("stuck"),
                 row.flag("silent"),
-                row.findInstant("computed_at").orElse(null),
                 row.findInstant("full_at").orElse(null),
                 row.findText("next_visit").map(LocalDate::parse).orElse(null));
     }

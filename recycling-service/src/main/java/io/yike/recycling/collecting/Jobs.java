@@ -6,6 +6,7 @@ import io.yike.kit.page.Cursor;
 import io.yike.kit.wire.WireValues;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.collecting.domain.Cause;
+import io.yike.recycling.collecting.domain.CityDay;
 import io.yike.recycling.collecting.domain.CollectionJob;
 import io.yike.recycling.collecting.domain.CollectionJob.Load;
 import io.yike.recycling.collecting.domain.DueBin;
@@ -263,7 +264,22 @@ public class Jobs {
                 .update();
     }
 
-    public void retry(UUID jobId, Instant notBefore) {
+    /// Keeps a point's job due after a visit that left waste behind. After a second visit in vain, it waits for the
+    /// next day, or a blocked full bin would draw one crew after another.
+    void retryAfterVisit(UUID jobId, Instant at) {
+        CityDay day = CityDay.of(at, settings.zone());
+        int inVain = jdbc.sql("""
+                SELECT count(*) FROM stop WHERE job_id = :id AND outcome IN ('refused', 'no_access') AND finished_at >= :since
+                """)
+                .param("id", jobId)
+                .param("since", Row.utc(day.at(0)))
+                .query(Integer.class)
+                .single();
+        Instant later = at.plus(settings.collecting().retryAfter());
+        retry(jobId, inVain > 1 && day.ends().isAfter(later) ? day.ends() : later);
+    }
+
+    void retry(UUID jobId, Instant notBefore) {
         boolean isOpen = jdbc.sql("""
                         UPDATE recycling_job SET not_before = :notBefore, considered_at = NULL
                         WHERE job_id = :id AND state = 'open'
@@ -349,14 +365,15 @@ public class Jobs {
     private List<CollectionJob> withLoads(List<CollectionJob> jobs) {
         Map<UUID, List<Load>> loads = jdbc
                 .sql("""
-                        SELECT b.job_id, b.bin_id, b.main_cause AS cause, bin.volume_litres, %s,
+                        SELECT b.job_id, b.bin_id, b.main_cause AS cause, c.next_visit, bin.volume_litres, %s,
                             coalesce(b.litres, (bin.volume_litres * fill / 100)::bigint) AS litres,
                             coalesce(
                                 b.grams,
                                 CASE WHEN s.weighed_at > coalesce(bin.emptied_at, '-infinity') THEN s.weight_grams END,
                                 (bin.volume_litres * fill / 100 * m.grams_per_litre)::bigint) AS grams
                         FROM collection_job_bin b JOIN recycling_bin bin USING (bin_id)
-                            LEFT JOIN bin_state s USING (bin_id) JOIN material m ON m.code = bin.material_code
+                            LEFT JOIN bin_state s USING (bin_id) LEFT JOIN bin_calendar c USING (bin_id)
+                            JOIN material m ON m.code = bin.material_code
                             CROSS JOIN LATERAL (
                                 SELECT %s AS fill FROM (SELECT s.fill_percent AS level, s.filled_at AS level_at) AS latest) f
                         WHERE b.job_id = ANY (:ids)
@@ -372,6 +389,7 @@ public class Jobs {
                                 Materials.material(row),
                                 row.integer("volume_litres"),
                                 WireValues.constant(Cause.class, row.text("cause")),
+                                row.findText("next_visit").map(LocalDate::parse).orElse(null),
                                 row.number("grams"),
                                 row.number("litres")))))
                 .list()

@@ -63,7 +63,7 @@ class SavePlan {
             planned.addAll(routeStops.subList(retimesFirst ? 0 : route.fixed(), routeStops.size()));
         }
         changedCrewIds.addAll(stops.dropPlannedExcept(keptStopIds, region.otherCrewIds()));
-        stops.put(planned);
+        stops.put(planned, today.now());
         List<LaterLoads.LaterJob> later = laterJobs(day, input, today);
         laterLoads.replace(later, region.otherCrewIds());
         List<UnplannedJob> unplanned = new ArrayList<>();

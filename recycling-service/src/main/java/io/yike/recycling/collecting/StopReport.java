@@ -1,6 +1,7 @@
 package io.yike.recycling.collecting;
 
 import io.yike.payments.Money;
+import io.yike.recycling.collecting.domain.BinProblem;
 import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.pickups.CrewReport;
 import io.yike.recycling.pickups.QuotePickup;
@@ -8,6 +9,7 @@ import io.yike.recycling.pickups.domain.CrewOutcome;
 import io.yike.recycling.pickups.domain.PickupState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// @param grams the weight loaded at a recycling point
 /// @param isEstimate whether the crew accepted the expected weight, and did not measure it
 /// @param items what it collected of a pickup
+/// @param problem what it found at a point; null if it named none
 public record StopReport(
         Stop.StopOutcome outcome,
         @Nullable Long grams,
         boolean isEstimate,
         Items items,
+        @Nullable BinProblem problem,
         @Nullable String reason,
         List<UUID> photoIds) {
 
@@ -40,6 +44,15 @@ public record StopReport(
             Map<Integer, Integer> quantities,
             List<QuotePickup.RequestedItem> extras,
             @Nullable Money cash) {}
+
+    /// Returns the problem at a point. A visit that left waste behind always has one.
+    Optional<BinProblem> findProblem() {
+        return Optional.ofNullable(problem).or(() -> switch (outcome) {
+            case COLLECTED -> Optional.empty();
+            case NO_ACCESS -> Optional.of(BinProblem.ACCESS_BLOCKED);
+            case PARTLY, REFUSED -> Optional.of(BinProblem.OTHER);
+        });
+    }
 
     /// Returns the weight loaded at a point.
     long loadedGrams() {

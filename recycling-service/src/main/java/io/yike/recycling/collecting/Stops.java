@@ -235,11 +235,12 @@ public class Stops {
             long litres) {}
 
     /// Inserts new stops and updates planned ones. Skips jobs that have ended or are on another route.
-    void put(List<Planned> stops) {
+    void put(List<Planned> stops, Instant now) {
         ManyRows.expect(jdbc, stops.size());
         jdbc.sql("""
-                INSERT INTO stop AS known (stop_id, job_id, crew_id, day, position, planned_at, state, grams, litres)
-                SELECT stop_id, job_id, crew_id, day, position, planned_at, 'planned', grams, litres
+                INSERT INTO stop AS known (
+                    stop_id, job_id, crew_id, day, position, planned_at, state, grams, litres, assigned_at)
+                SELECT stop_id, job_id, crew_id, day, position, planned_at, 'planned', grams, litres, :now
                 FROM unnest(:stops::uuid[], :jobs::uuid[], :crews::uuid[], :days::date[], :positions::int[],
                         :times::timestamptz[], :grams::bigint[], :litres::bigint[])
                     AS new (stop_id, job_id, crew_id, day, position, planned_at, grams, litres)
@@ -250,6 +251,7 @@ public class Stops {
                     grams = excluded.grams, litres = excluded.litres
                 WHERE known.stop_id = excluded.stop_id AND known.state = 'planned'
                 """)
+                .param("now", Row.utc(now))
                 .param("stops", column(stops, Planned::stopId))
                 .param("jobs", column(stops, Planned::jobId))
                 .param("crews", column(stops, Planned::crewId))

@@ -9,6 +9,7 @@ import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.collecting.domain.DueBin;
 import io.yike.recycling.collecting.domain.Fleet;
 import io.yike.recycling.collecting.domain.JobState;
+import io.yike.recycling.collecting.domain.NextChance;
 import io.yike.recycling.collecting.domain.VehicleLoads;
 import io.yike.recycling.points.Points;
 import io.yike.recycling.points.domain.Bin;
@@ -26,12 +27,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Puts due bins into jobs, and takes them out with their last cause. A job holds a point's due bins of one material,
-/// as many as one vehicle can take. The bins of a job stay as they are once its crew is driving there.
+/// as many as one vehicle can take. The bins of a job stay as they are once its crew has set out for it.
 ///
 /// The caller holds the lock for creating jobs. Each method returns the crews whose routes changed.
 @Component
@@ -86,14 +88,14 @@ class UpdateBinJobs {
     /// Most rounds change nothing. The others lock the crews, so that none reports meanwhile, and then look again.
     List<UUID> update(Fleet fleet, Instant now) {
         stuckSensors.update(now);
-        if (newCauses.list(now).isEmpty()) {
+        if (newCauses.list(fleet, now).isEmpty()) {
             List<JobBins.OpenJob> open = jobBins.listOpen(now);
             if (review(open, fleet, now).isEmpty() && splits(open, fleet, now).isEmpty()) {
                 return List.of();
             }
         }
         crews.lockAll();
-        List<UUID> changedCrews = new ArrayList<>(add(newCauses.list(now), now));
+        List<UUID> changedCrews = new ArrayList<>(add(newCauses.list(fleet, now), now));
         // The reading that has just raised a job may be the first after an emptying.
         stuckSensors.update(now);
         List<JobBins.OpenJob> open = jobBins.listOpen(now);
@@ -146,7 +148,7 @@ class UpdateBinJobs {
             for (DueBin bin : job.bins()) {
                 jobByBin.put(bin.binId(), job.id());
                 causesByBin.put(bin.binId(), new HashSet<>(bin.causes()));
-                if (!job.isUnderWay() && !job.isDelayed()) {
+                if (!job.isNext() && !job.isDelayed()) {
                     joinable.put(new PointMaterial(job.pointId(), bin.materialCode()), job.id());
                 }
             }
@@ -184,19 +186,21 @@ class UpdateBinJobs {
         LocalDate today = LocalDate.ofInstant(now, settings.zone());
         Map<String, WorkingDays> workingDays = fleet.workingDaysByCode();
         WorkingDays ofNewMaterial = new WorkingDays(Set.of(), Set.of());
+        Function<String, NextChance> chances =
+                fleet.nextChances(settings.collecting().fillRules(), now, settings.zone());
         var review = new Review();
         for (JobBins.OpenJob job : open) {
             List<JobBin> changed = new ArrayList<>();
             // It stays 0 if no bin has a cause left.
             int urgency = 0;
             for (DueBin bin : job.bins()) {
-                Set<Cause> remaining = bin.remainingCauses(settings.collecting().fillRules(), now, today);
+                Set<Cause> remaining = bin.remainingCauses(chances.apply(bin.materialCode()), today);
                 if (!remaining.equals(bin.causes()) || (remaining.isEmpty() && !job.isUnderWay())) {
                     changed.add(new JobBin(job.id(), bin.binId(), remaining));
                 }
                 for (Cause cause : remaining) {
                     WorkingDays working = workingDays.getOrDefault(bin.materialCode(), ofNewMaterial);
-                    urgency = Math.max(urgency, bin.urgency(cause, now, today, working));
+                    urgency = Math.max(urgency, bin.urgency(cause, today, working));
                 }
             }
             if (urgency == 0 && !job.isUnderWay()) {

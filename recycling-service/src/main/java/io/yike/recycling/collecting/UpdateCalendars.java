@@ -72,9 +72,10 @@ class UpdateCalendars {
                 after = BinCalendar.start(
                         Objects.requireNonNull(days), first, bin.visitedAt(), settings.zone(), working);
             } else {
-                after = before.visited(bin.visitedAt(), bin.wasRefused(), settings.zone(), working);
+                after = before.visited(bin.visitedAt(), settings.zone(), working);
                 if (days != null || !basis.equals(bin.basis())) {
-                    after = after.changed(days == null ? after.days() : days, today, first, working);
+                    after = after.changed(
+                            days == null ? after.days() : days, bin.isNewSchedule(), today, first, working);
                 }
             }
             if (!after.equals(before) || !basis.equals(bin.basis()) || bin.isNewSchedule()) {

@@ -1,9 +1,12 @@
 package io.yike.recycling.figures;
 
 import io.yike.recycling.RecyclingSettings;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -16,8 +19,10 @@ public class ComputeFigures {
 
     private final Figures figures;
     private final RecyclingSettings settings;
+    private final Clock clock;
 
-    ComputeFigures(Figures figures, RecyclingSettings settings) {
+    ComputeFigures(Figures figures, RecyclingSettings settings, Clock clock) {
+        this.clock = clock;
         this.figures = figures;
         this.settings = settings;
     }
@@ -35,7 +40,11 @@ public class ComputeFigures {
                 from,
                 to,
                 figures.collected(begins, ends),
-                figures.overflow(begins, ends, settings.telemetry().staleAfter()),
+                // A reading stays valid for a while, but only the part that has passed counts.
+                figures.overflow(
+                        begins,
+                        Collections.min(List.of(ends, clock.instant())),
+                        settings.telemetry().staleAfter()),
                 figures.metres(begins, ends),
                 figures.visits(begins, ends),
                 figures.residents(begins, ends),

@@ -36,12 +36,12 @@ public class Figures {
 
     private record Collected(String stream, long grams) {}
 
-    /// Lists the points that are not retired, newest first, and each point's bins, oldest first.
+    /// Lists the public points that are not retired, newest first, and each point's bins, oldest first.
     List<MapRow> listMapRows() {
         return jdbc.sql("""
                 SELECT p.point_id, name, second_name, latitude, longitude, bin_id, material
                 FROM recycling_point p LEFT JOIN recycling_bin b ON b.point_id = p.point_id AND b.removed_at IS NULL
-                WHERE retired_at IS NULL ORDER BY registered_at DESC, p.point_id DESC, bin_id
+                WHERE retired_at IS NULL AND NOT residents_only ORDER BY registered_at DESC, p.point_id DESC, bin_id
                 """)
                 .query(Row.to(row -> new MapRow(
                         row.uuid("point_id"),

@@ -4,7 +4,6 @@ import static io.yike.kit.jdbc.ManyRows.column;
 
 import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
-import io.yike.kit.page.Cursor;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.wire.WireValues;
@@ -54,6 +53,7 @@ public class Points {
             String name,
             @Nullable String secondName,
             Coordinate place,
+            boolean isResidentsOnly,
             Instant registeredAt,
             int version,
             @Nullable Instant retiredAt) {}
@@ -61,27 +61,29 @@ public class Points {
     /// One opening period of a point.
     private record PointOpening(UUID pointId, DayOfWeek day, Opening opening) {}
 
-    /// A new name and place for a point, as it was read.
+    /// New values for a point, as it was read.
     public record Edit(
             UUID pointId,
             int version,
             String name,
             @Nullable String secondName,
-            Coordinate place) {}
+            Coordinate place,
+            boolean isResidentsOnly) {}
 
     /// Adds points with their bins and opening hours.
     public void add(List<RecyclingPoint> points) {
         ManyRows.expect(jdbc, points.size());
         jdbc.sql("""
-                INSERT INTO recycling_point (point_id, name, second_name, latitude, longitude, registered_at)
+                INSERT INTO recycling_point (point_id, name, second_name, latitude, longitude, registered_at, residents_only)
                 SELECT * FROM unnest(:ids::uuid[], :names::text[], :secondNames::text[], :latitudes::float8[],
-                    :longitudes::float8[], :times::timestamptz[])
+                    :longitudes::float8[], :times::timestamptz[], :residentsOnly::boolean[])
                 """)
                 .param("ids", column(points, RecyclingPoint::id))
                 .param("names", column(points, RecyclingPoint::name))
                 .param("secondNames", column(points, RecyclingPoint::secondName))
                 .param("latitudes", column(points, point -> point.place().latitude()))
                 .param("longitudes", column(points, point -> point.place().longitude()))
+                .param("residentsOnly", column(points, RecyclingPoint::isResidentsOnly))
                 .param("times", column(points, RecyclingPoint::registeredAt))
                 .update();
         addBins(points.stream().flatMap(point -> point.bins().stream()).toList());
@@ -115,13 +117,14 @@ public class Points {
         return jdbc.sql("""
                         UPDATE recycling_point p
                         SET name = new.name, second_name = new.second_name, latitude = new.latitude,
-                            longitude = new.longitude, version = p.version + 1
+                            longitude = new.longitude, residents_only = new.residents_only, version = p.version + 1
                         FROM unnest(:ids::uuid[], :versions::int[], :names::text[], :secondNames::text[],
-                                :latitudes::float8[], :longitudes::float8[])
-                            AS new (point_id, version, name, second_name, latitude, longitude)
+                                :latitudes::float8[], :longitudes::float8[], :residentsOnly::boolean[])
+                                    AS new (point_id, version, name, second_name, latitude, longitude, residents_only)
                         WHERE p.point_id = new.point_id AND p.version = new.version AND retired_at IS NULL
                         """)
                         .param("ids", column(edits, Edit::pointId))
+                        .param("residentsOnly", column(edits, Edit::isResidentsOnly))
                         .param("versions", column(edits, Edit::version))
                         .param("names", column(edits, Edit::name))
                         .param("secondNames", column(edits, Edit::secondName))
@@ -219,23 +222,19 @@ public class Points {
                 .collect(Collectors.toMap(RecyclingPoint::id, Function.identity()));
     }
 
-    /// Lists the points that are not retired, newest first.
-    public List<RecyclingPoint> list(@Nullable Material material, @Nullable Cursor after, int limit) {
+    /// Lists the points that crews serve: all active ones, and retired ones that still have a job.
+    public List<RecyclingPoint> listServed() {
         return withDetails(jdbc.sql("""
-                SELECT * FROM recycling_point p
-                WHERE retired_at IS NULL AND (:material::text IS NULL
-                       OR EXISTS (SELECT FROM recycling_bin b WHERE b.point_id = p.point_id AND b.material = :material
-                                  AND b.removed_at IS NULL))
-                  AND (:afterId::uuid IS NULL OR (registered_at, point_id) < (:afterAt, :afterId))
-                ORDER BY registered_at DESC, point_id DESC
-                LIMIT :limit
-                """)
-                .param("material", material == null ? null : WireValues.wireValue(material))
-                .param("afterId", after == null ? null : after.id())
-                .param("afterAt", after == null ? null : Row.utc(after.at()), Types.TIMESTAMP_WITH_TIMEZONE)
-                .param("limit", limit)
-                .query(Row.to(Points::pointRow))
-                .list());
+                        SELECT * FROM recycling_point WHERE retired_at IS NULL
+                            OR point_id IN (SELECT point_id FROM recycling_job WHERE state = 'open')
+                        ORDER BY point_id
+                        """).query(Row.to(Points::pointRow)).list());
+    }
+
+    public boolean hasActive() {
+        return jdbc.sql("SELECT EXISTS (SELECT FROM recycling_point WHERE retired_at IS NULL)")
+                .query(Boolean.class)
+                .single();
     }
 
     public Bin getBin(UUID binId) {
@@ -405,6 +404,7 @@ public class Points {
                         pointRow.place(),
                         bins.getOrDefault(pointRow.id(), List.of()),
                         new OpeningHours(hours.getOrDefault(pointRow.id(), Map.of()), Map.of()),
+                        pointRow.isResidentsOnly(),
                         pointRow.registeredAt(),
                         pointRow.version(),
                         pointRow.retiredAt()))
@@ -417,6 +417,7 @@ public class Points {
                 row.text("name"),
                 row.findText("second_name").orElse(null),
                 new Coordinate(row.real("latitude"), row.real("longitude")),
+                row.flag("residents_only"),
                 row.instant("registered_at"),
                 row.integer("version"),
                 row.findInstant("retired_at").orElse(null));

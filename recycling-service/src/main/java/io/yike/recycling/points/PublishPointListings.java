@@ -86,7 +86,7 @@ class PublishPointListings {
                                 new Point(
                                         point.place().latitude(), point.place().longitude()),
                                 WireValues.week(point.hours()),
-                                point.retiredAt() == null
+                                point.retiredAt() == null && !point.isResidentsOnly()
                                         ? RecyclingPointListed.State.THERE
                                         : RecyclingPointListed.State.GONE)
                         .secondName(point.secondName())));

@@ -46,26 +46,27 @@ public class RegisterPoint {
 
     @Transactional
     public RecyclingPoint register(
-            String name, @Nullable String secondName, Coordinate place, List<NewBin> newBins, OpeningHours hours) {
+            String name,
+            @Nullable String secondName,
+            Coordinate place,
+            List<NewBin> newBins,
+            OpeningHours hours,
+            boolean isResidentsOnly) {
         UUID pointId = ids.next();
         List<Bin> bins =
                 newBins.stream().map(bin -> bin.at(pointId, ids.next())).toList();
-        RecyclingPoint point =
-                new RecyclingPoint(pointId, name, secondName, place, bins, hours, clock.instant(), 1, null);
+        RecyclingPoint point = new RecyclingPoint(
+                pointId, name, secondName, place, bins, hours, isResidentsOnly, clock.instant(), 1, null);
         points.add(List.of(point));
         return point;
     }
 
-    /// Edits a point's names, location and hours. Its bins stay.
+    /// Edits a point. Its bins stay.
     ///
-    /// @param version the version that the caller has read
-    /// @return empty if another request has edited the point since
+    /// @return empty if another request has edited the point since it was read
     @Transactional
-    public Optional<RecyclingPoint> edit(
-            UUID pointId, int version, String name, @Nullable String secondName, Coordinate place, OpeningHours hours) {
-        return points.edit(new Points.Edit(pointId, version, name, secondName, place), hours)
-                ? points.find(pointId)
-                : Optional.empty();
+    public Optional<RecyclingPoint> edit(Points.Edit edit, OpeningHours hours) {
+        return points.edit(edit, hours) ? points.find(edit.pointId()) : Optional.empty();
     }
 
     /// Returns false if the point already has [#MAX_BINS].

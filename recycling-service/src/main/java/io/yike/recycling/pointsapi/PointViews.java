@@ -139,6 +139,7 @@ class PointViews {
                                     hours(point.hours()),
                                     WireValues.time(point.registeredAt()))
                             .secondName(point.secondName())
+                            .residentsOnly(point.isResidentsOnly())
                             .retiredAt(WireValues.timeOrNull(point.retiredAt()));
                 })
                 .toList();

@@ -9,6 +9,8 @@ import io.yike.contracts.recycling.model.NewPointJson;
 import io.yike.contracts.recycling.model.NewStreamJson;
 import io.yike.contracts.recycling.model.PointEditJson;
 import io.yike.contracts.recycling.model.PointHoursJson;
+import io.yike.contracts.recycling.model.PointLevelJson;
+import io.yike.contracts.recycling.model.PointOrderJson;
 import io.yike.contracts.recycling.model.RecyclingDeviceJson;
 import io.yike.contracts.recycling.model.RecyclingDeviceListJson;
 import io.yike.contracts.recycling.model.RecyclingPointJson;
@@ -33,10 +35,12 @@ import io.yike.recycling.points.RegisterPoint;
 import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.Device;
 import io.yike.recycling.points.domain.Material;
+import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.points.domain.Sensor;
 import io.yike.recycling.sensors.ConnectSensor;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
+import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.time.Clock;
 import java.time.DayOfWeek;
@@ -57,6 +61,7 @@ import org.springframework.web.bind.annotation.RestController;
 class PointsController implements PointsApi {
 
     private final Points points;
+    private final PointSearch search;
     private final Materials materials;
     private final PointViews views;
     private final RegisterPoint registerPoint;
@@ -64,10 +69,12 @@ class PointsController implements PointsApi {
     private final ConnectSensor connectSensor;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
+    private final HttpServletRequest http;
     private final Clock clock;
 
     PointsController(
             Points points,
+            PointSearch search,
             Materials materials,
             PointViews views,
             RegisterPoint registerPoint,
@@ -75,8 +82,11 @@ class PointsController implements PointsApi {
             ConnectSensor connectSensor,
             Idempotency idempotency,
             CurrentCaller currentCaller,
+            HttpServletRequest http,
             Clock clock) {
+        this.http = http;
         this.points = points;
+        this.search = search;
         this.materials = materials;
         this.views = views;
         this.registerPoint = registerPoint;
@@ -103,7 +113,8 @@ class PointsController implements PointsApi {
                     Wire.updatedText(request.getSecondName(), null),
                     Wire.coordinate(request.getPlace()),
                     newBins(request),
-                    hours(request.getHours()));
+                    hours(request.getHours()),
+                    Boolean.TRUE.equals(request.getResidentsOnly()));
             return ResponseEntity.created(URI.create("/v1/recycling-points/" + point.id()))
                     .eTag(EntityTag.of(point.version()))
                     .body(views.json(List.of(point)).getFirst());
@@ -160,11 +171,13 @@ class PointsController implements PointsApi {
         FixedFields.requireUnchanged(Map.of("streams", bins, "bins", bins), "streams", "bins");
         return views.respond(registerPoint
                 .edit(
-                        pointId,
-                        version,
-                        Stripped.text(request.getName(), "name"),
-                        Wire.updatedText(request.getSecondName(), before.secondName()),
-                        Wire.coordinate(request.getPlace()),
+                        new Points.Edit(
+                                pointId,
+                                version,
+                                Stripped.text(request.getName(), "name"),
+                                Wire.updatedText(request.getSecondName(), before.secondName()),
+                                Wire.coordinate(request.getPlace()),
+                                Objects.requireNonNullElse(request.getResidentsOnly(), before.isResidentsOnly())),
                         hours(request.getHours()))
                 .orElseThrow(Wire::stale));
     }
@@ -178,12 +191,33 @@ class PointsController implements PointsApi {
 
     @Override
     public ResponseEntity<RecyclingPointPageJson> listPoints(
-            @Nullable MaterialJson material, @Nullable String cursor, @Nullable Integer limit) {
-        var page = Page.of(
-                limit,
-                size -> points.list(material == null ? null : Wire.material(material), Page.after(cursor), size),
-                point -> new Cursor(point.registeredAt(), point.id()));
-        return ResponseEntity.ok(new RecyclingPointPageJson(views.json(page.items())).nextCursor(page.nextCursor()));
+            @Nullable MaterialJson material,
+            @Nullable String cursor,
+            @Nullable Integer limit,
+            @Nullable String q,
+            @Nullable PointLevelJson level,
+            @Nullable PointOrderJson order,
+            @Nullable Boolean reversed) {
+        var filter = new PointSearch.Filter(
+                material == null ? null : Wire.material(material),
+                Objects.requireNonNullElse(q, ""),
+                level,
+                http.getUserPrincipal() != null && currentCaller.get().has(Role.OPERATOR));
+        PointOrderJson sorted = Objects.requireNonNullElse(order, PointOrderJson.NEWEST);
+        boolean isReversed = Boolean.TRUE.equals(reversed);
+        Page<PointSearch.Found> page = sorted == PointOrderJson.NEWEST && !isReversed
+                ? Page.of(
+                        limit,
+                        size -> search.list(filter, sorted, false, Page.after(cursor), size),
+                        found -> new Cursor(found.registeredAt(), found.pointId()))
+                : Page.ofRanking(
+                        cursor,
+                        Objects.requireNonNull(limit),
+                        size -> search.list(filter, sorted, isReversed, null, size));
+        Map<UUID, RecyclingPoint> byId = points.find(page.map(PointSearch.Found::pointId));
+        return ResponseEntity.ok(new RecyclingPointPageJson(
+                        views.json(page.map(found -> Objects.requireNonNull(byId.get(found.pointId())))))
+                .nextCursor(page.nextCursor()));
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The loads of all vehicles for the rest of a day.
@@ -33,6 +35,28 @@ public record DayPlan(Plan next, List<Plan.Route> later) {
                                         .toList(),
                                 0))
                         .toList());
+    }
+
+    /// Returns the planned jobs.
+    Set<Integer> jobs() {
+        return Stream.concat(next.routes().stream(), later.stream())
+                .flatMap(route -> route.jobs().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns these loads with other indexes for their jobs, and without those that get -1. Fixed jobs must stay.
+    DayPlan renumbered(IntUnaryOperator index) {
+        UnaryOperator<List<Plan.Route>> all = routes -> routes.stream()
+                .map(route -> new Plan.Route(
+                        route.vehicle(),
+                        route.jobs().stream()
+                                .map(index::applyAsInt)
+                                .filter(job -> job >= 0)
+                                .toList(),
+                        route.fixed()))
+                .filter(route -> !route.jobs().isEmpty())
+                .toList();
+        return new DayPlan(new Plan(all.apply(next.routes()), List.of(), 0), all.apply(later));
     }
 
     /// Returns a vehicle's loads in order. The first is empty if it goes straight to unload, or has nothing to do.

@@ -33,6 +33,27 @@ public final class DayPlanner {
     ///
     /// @param running the current plan. Its fixed jobs stay, and no job is in it twice
     public static DayPlan plan(DayProblem day, DayPlan running, Budget budget, RandomGenerator random) {
+        if (day.routing().jobs().stream().map(Job::priority).distinct().count() < 2) {
+            return search(day, running, budget, random);
+        }
+        long[] iterations = {0};
+        DayPlan first = search(
+                day,
+                running,
+                done -> {
+                    iterations[0] = done;
+                    return 2 * budget.spent(done);
+                },
+                random);
+        return search(
+                day,
+                UrgentWork.makeRoom(day, first, random),
+                done -> 2 * budget.spent(iterations[0] + done) - 1,
+                random);
+    }
+
+    /// Returns a plan that is no worse than the running one.
+    static DayPlan search(DayProblem day, DayPlan running, Budget budget, RandomGenerator random) {
         var planner = new DayPlanner(day);
         if (needsLaterLoads(day, running)) {
             planner.planLoads(running, budget, random);

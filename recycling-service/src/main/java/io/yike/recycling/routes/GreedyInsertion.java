@@ -11,6 +11,14 @@ final class GreedyInsertion {
     /// The probability of skipping a position.
     private static final double SKIP_PROBABILITY = 0.01;
 
+    /// More unassigned jobs than an iteration removes. They compete for room, so the urgent ones are inserted first.
+    private static final int BACKLOG = 50;
+
+    /// What a step of priority or urgency counts in a sort key, where it outweighs all that follows.
+    private static final double PRIORITY_STEP = 1e13;
+
+    private static final double URGENCY_STEP = 1e10;
+
     private final SearchSpace space;
     private final Tours tours;
     private final RandomGenerator random;
@@ -55,7 +63,10 @@ final class GreedyInsertion {
         int count = tours.unassignedCount;
         int choice = random.nextInt(17);
         for (int index = 0; index < count; index++) {
-            sortKey[unassigned[index]] = sortKey(unassigned[index], choice);
+            int job = unassigned[index];
+            sortKey[job] = sortKey(job, choice)
+                    - PRIORITY_STEP * space.priority[job]
+                    - (count > BACKLOG ? URGENCY_STEP * space.urgency[job] : 0);
         }
         if (count > 200) {
             int[] sorted = Arrays.stream(unassigned, 0, count)
@@ -155,7 +166,7 @@ final class GreedyInsertion {
 
     private void tryVehicle(int vehicle, int job) {
         Tour tour = tours.byVehicle[vehicle];
-        if (!canCarry(vehicle, tour, job) || tours.spareSeconds(vehicle) < space.service[job]) {
+        if (!canCarry(vehicle, tour, job) || tours.spareSeconds(vehicle) < space.service[job] - tour.waits) {
             return;
         }
         long waitingCost = space.waitingCost(vehicle, job);
@@ -181,16 +192,25 @@ final class GreedyInsertion {
         int kind = space.kind[vehicle];
         int begins =
                 Math.max(space.opensFor[kind][job], tour.leaves[at - 1] + space.secondsTo[here][tour.place[at - 1]]);
+        // A load that waits for a job takes that time from its crew's other loads, so another load is better.
+        long cost = space.shifts == null
+                ? costIncrease
+                : costIncrease + begins - tour.leaves[at - 1] - space.secondsTo[here][tour.place[at - 1]];
         int arrives = begins + space.service[job] + space.seconds[here][tour.place[at]];
-        if (begins <= space.closesFor[kind][job]
+        if (cost < bestCostIncrease
+                && begins <= space.closesFor[kind][job]
                 && arrives <= tour.latest[at]
-                && (space.shifts == null
-                        || arrives - tour.leaves[at - 1] - space.seconds[tour.place[at - 1]][tour.place[at]]
-                                <= tours.spareSeconds(vehicle))
+                && (space.shifts == null || delayOfEnd(tour, at, arrives) <= tours.spareSeconds(vehicle))
                 && random.nextDouble() >= SKIP_PROBABILITY) {
-            bestCostIncrease = costIncrease;
+            bestCostIncrease = cost;
             bestVehicle = vehicle;
             bestPosition = at;
         }
+    }
+
+    /// Returns how much later a tour ends if it reaches an index at another time; negative if waiting is left over.
+    private int delayOfEnd(Tour tour, int at, int arrives) {
+        int delay = arrives - tour.leaves[at - 1] - space.seconds[tour.place[at - 1]][tour.place[at]];
+        return tour.waits == 0 ? delay : delay - tour.waitsFrom(space, at);
     }
 }

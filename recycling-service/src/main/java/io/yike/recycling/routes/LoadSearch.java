@@ -31,9 +31,11 @@ final class LoadSearch {
 
     private static final long METRES_PER_URGENCY = 500;
 
+    private static final int MAX_STEPS = 9;
+
     private final DayProblem day;
     private final RoutingProblem problem;
-    private final List<Job> weighted;
+    private final long[] weights;
     private final long[] waitingCost;
     private final RandomGenerator random;
     private long iterations;
@@ -44,15 +46,14 @@ final class LoadSearch {
         this.random = random;
         long farthest =
                 problem.jobs().stream().mapToLong(this::metresToPlant).max().orElse(0) + 1;
-        weighted = problem.jobs().stream()
-                .map(job -> job.withUrgency(weight(job, farthest)))
-                .toList();
+        weights = Priority.weights(problem.jobs(), job -> weight(job, farthest));
         int lowest = problem.jobs().stream().mapToInt(Job::urgency).min().orElse(1);
         int now =
                 problem.vehicles().stream().mapToInt(Vehicle::shiftStart).min().orElse(0);
         waitingCost = problem.jobs().stream()
-                .mapToLong(
-                        job -> job.opens() > now ? 0 : METRES_FOR_NOW + METRES_PER_URGENCY * (job.urgency() - lowest))
+                .mapToLong(job -> job.opens() > now
+                        ? 0
+                        : METRES_FOR_NOW + METRES_PER_URGENCY * Math.min(job.urgency() - lowest, MAX_STEPS))
                 .toArray();
     }
 
@@ -71,11 +72,10 @@ final class LoadSearch {
 
     /// Returns the best days found, which are never worse than those given.
     List<CrewDay> improve(List<CrewDay> start, Budget budget) {
-        boolean isNew = 2 * start.stream().mapToInt(CrewDay::jobCount).sum() < weighted.size();
+        boolean isNew = 2 * start.stream().mapToInt(CrewDay::jobCount).sum() < weights.length;
         double hottest = isNew ? NEW_PLAN_TEMPERATURE : WARM_TEMPERATURE;
-        Comparator<List<CrewDay>> better = Comparator.<List<CrewDay>>comparingLong(days -> unplanned(days).stream()
-                        .mapToLong(job -> weighted.get(job).urgency())
-                        .sum())
+        Comparator<List<CrewDay>> better = Comparator.<List<CrewDay>>comparingLong(days ->
+                        unplanned(days).stream().mapToLong(job -> weights[job]).sum())
                 .thenComparingLong(this::cost);
         List<CrewDay> best = balanced(start);
         List<CrewDay> current = best;
@@ -112,7 +112,7 @@ final class LoadSearch {
 
     private BitSet unplanned(List<CrewDay> days) {
         BitSet left = new BitSet();
-        left.set(0, weighted.size());
+        left.set(0, weights.length);
         days.forEach(crew -> crew.loads().forEach(load -> load.forEach(left::clear)));
         return left;
     }
@@ -147,8 +147,8 @@ final class LoadSearch {
         days.forEach(crew ->
                 Arrays.fill(firstLoad, firstOf[crew.vehicle()], firstOf[crew.vehicle() + 1], firstOf[crew.vehicle()]));
         var space = new SearchSpace(
-                new RoutingProblem(problem.seconds(), problem.metres(), weighted, loads),
-                new SharedShifts(firstLoad, day.unloadingSeconds(), waitingCost));
+                new RoutingProblem(problem.seconds(), problem.metres(), problem.jobs(), loads),
+                new SharedShifts(firstLoad, day.unloadingSeconds(), waitingCost, weights));
         List<List<Integer>> found = new ArrayList<>(Collections.nCopies(loads.size(), List.of()));
         new StringRemovals(space, routes, random)
                 .run(budget, hot, cold)
@@ -165,7 +165,7 @@ final class LoadSearch {
 
     /// Returns how many more loads each crew would need for the jobs that are in none.
     private int newLoadsPerCrew(List<CrewDay> days) {
-        List<Job> left = unplanned(days).stream().mapToObj(weighted::get).toList();
+        List<Job> left = unplanned(days).stream().mapToObj(problem.jobs()::get).toList();
         double byWeight = left.stream().mapToDouble(Job::grams).sum()
                 / day.emptied().stream().mapToDouble(DayProblem.Capacity::grams).sum();
         double byVolume = left.stream().mapToDouble(Job::litres).sum()

@@ -128,7 +128,7 @@ public final class Regions {
     private void takeMostUrgent(int vehicle, List<Integer> waiting) {
         List<Integer> taken = new ArrayList<>(planned.get(vehicle));
         waiting.stream()
-                .sorted(Comparator.<Integer>comparingInt(job -> -jobs.get(job).urgency())
+                .sorted(Comparator.<Integer, Job>comparing(jobs::get, Job.MOST_URGENT_FIRST)
                         .thenComparingDouble(job -> placeOf(job).distanceTo(centres.get(vehicle))))
                 .forEachOrdered(job -> {
                     if (taken.size() + PLACES_PER_VEHICLE < maxPlaces) {
@@ -175,8 +175,8 @@ public final class Regions {
         divide(second, ofSecond);
     }
 
-    /// Jobs that need the same skills, and that the same vehicles can do.
-    private record Kind(int skills, BitSet able) {}
+    /// Jobs of one priority that need the same skills, and that the same vehicles can do.
+    private record Kind(Priority priority, int skills, BitSet able) {}
 
     /// A vehicle that can carry the job can do it if its shift shares enough of the job's hours, or if none shares
     /// more.
@@ -195,7 +195,7 @@ public final class Regions {
         IntStream.of(carriers)
                 .filter(vehicle -> sharedSeconds(vehicle, job) >= enough)
                 .forEach(able::set);
-        return new Kind(jobs.get(job).skills(), able);
+        return new Kind(jobs.get(job).priority(), jobs.get(job).skills(), able);
     }
 
     private int sharedSeconds(int vehicle, int job) {
@@ -210,7 +210,7 @@ public final class Regions {
     /// What one half of a fleet offers to a kind of job.
     ///
     /// @param able the vehicles that can do the jobs
-    /// @param load how many jobs with the same skills they have already
+    /// @param load how many jobs with the same skills and no lower priority they have already
     /// @param seconds a measure of their working time within the jobs' hours
     private record Half(List<Integer> able, long load, double seconds) {}
 
@@ -219,7 +219,9 @@ public final class Regions {
         return new Half(
                 able,
                 Stream.concat(plannedOf(able), given.stream())
-                        .filter(job -> jobs.get(job).skills() == kind.skills())
+                        .map(jobs::get)
+                        .filter(job ->
+                                job.skills() == kind.skills() && job.priority().compareTo(kind.priority()) >= 0)
                         .count(),
                 able.stream()
                         .flatMapToDouble(vehicle -> alike.stream().mapToDouble(job -> sharedSeconds(vehicle, job)))

@@ -18,6 +18,9 @@ final class SearchSpace {
     /// How much a second of waiting counts in those lists, compared with a second of driving.
     private static final double WAIT_WEIGHT = 0.2;
 
+    /// A misplaced depot must not let the sum of the penalties overflow.
+    private static final long LONGEST_METRES = 1_000_000;
+
     final int jobs;
     final int vehicles;
     final int[] place;
@@ -62,11 +65,17 @@ final class SearchSpace {
 
     final long[] unplannedCost;
 
+    final int[] priority;
+    final int[] urgency;
+
     /// The average distance in metres from a job to its nearest jobs.
     final double averageLeg;
 
     /// Null if each vehicle has a shift of its own.
     final @Nullable SharedShifts shifts;
+
+    /// Whether loads share a shift and may have to wait, so that other jobs can use that time.
+    final boolean countsWaiting;
 
     SearchSpace(RoutingProblem problem) {
         this(problem, null);
@@ -89,6 +98,8 @@ final class SearchSpace {
         litres = all.stream().mapToInt(Job::litres).toArray();
         skills = all.stream().mapToInt(Job::skills).toArray();
         fleet = problem.vehicles().toArray(Vehicle[]::new);
+        int start = Arrays.stream(fleet).mapToInt(Vehicle::shiftStart).min().orElse(0);
+        countsWaiting = shifts != null && Arrays.stream(opens).anyMatch(second -> second > start);
         kind = new int[vehicles];
         Map<Vehicle, Integer> kindByVehicle = new HashMap<>();
         for (int vehicle = 0; vehicle < vehicles; vehicle++) {
@@ -120,8 +131,15 @@ final class SearchSpace {
         averageLeg = averageLeg();
         long longestDistance =
                 Arrays.stream(metres).flatMapToInt(Arrays::stream).max().orElse(1);
-        long penalty = Math.max(1, longestDistance) * 8;
-        unplannedCost = all.stream().mapToLong(job -> penalty * job.urgency()).toArray();
+        long penalty = Math.clamp(longestDistance, 1, LONGEST_METRES) * 8;
+        unplannedCost = Arrays.stream(shifts == null ? Priority.weights(all, Job::urgency) : shifts.weights())
+                .map(weight -> penalty * weight)
+                .toArray();
+        priority = all.stream()
+                .map(Job::priority)
+                .mapToInt(each -> each.compareTo(Priority.ROUTINE))
+                .toArray();
+        urgency = all.stream().mapToInt(Job::urgency).toArray();
     }
 
     /// Returns the cost of having a job on this vehicle, apart from the distance.

@@ -7,13 +7,20 @@ final class SharedShifts {
     private final int[] firstLoad;
     private final int unloadingSeconds;
     private final long[] waitingCost;
+    private final long[] weights;
 
     /// @param firstLoad for each vehicle, the one that is its crew's first load
     /// @param waitingCost for each job, the metres that it is worth to have it in a first load
-    SharedShifts(int[] firstLoad, int unloadingSeconds, long[] waitingCost) {
+    /// @param weights for each job, how much it matters to leave it out
+    SharedShifts(int[] firstLoad, int unloadingSeconds, long[] waitingCost, long[] weights) {
+        this.weights = weights;
         this.firstLoad = firstLoad;
         this.unloadingSeconds = unloadingSeconds;
         this.waitingCost = waitingCost;
+    }
+
+    long[] weights() {
+        return weights;
     }
 
     boolean isFirstLoad(int vehicle) {
@@ -24,7 +31,8 @@ final class SharedShifts {
         return isFirstLoad(vehicle) ? 0 : waitingCost[job];
     }
 
-    /// Returns the seconds that are left of the crew's shift if this load is driven, even if it is empty now.
+    /// Returns the seconds that are left of the crew's shift if this load is driven, even if it is empty now. The
+    /// waiting of later loads is included, because they can start that much later.
     int spareSeconds(SearchSpace space, Tour[] tours, int vehicle) {
         int first = firstLoad[vehicle];
         // A shift's end already allows for the last unloading.
@@ -34,8 +42,15 @@ final class SharedShifts {
             if (tour.size > 0 || load == first || load == vehicle) {
                 int arrives = tour.leaves[tour.size] + space.seconds[tour.place[tour.size]][tour.place[tour.size + 1]];
                 spare -= arrives - space.fleet[load].shiftStart() + unloadingSeconds;
+                spare += load > vehicle ? tour.waits : 0;
             }
         }
         return spare;
+    }
+
+    /// Whether the work of a load's crew fits its shift.
+    boolean fits(SearchSpace space, Tour[] tours, int vehicle) {
+        int first = firstLoad[vehicle];
+        return spareSeconds(space, tours, first) + tours[first].waits >= 0;
     }
 }

@@ -30,6 +30,9 @@ final class Tour {
     long litres;
     long metres;
 
+    /// The seconds of waiting for jobs to open. They are counted only if [SearchSpace#countsWaiting].
+    int waits;
+
     void copyFrom(Tour other) {
         int places = other.size + 2;
         if (job.length < places) {
@@ -45,6 +48,7 @@ final class Tour {
         grams = other.grams;
         litres = other.litres;
         metres = other.metres;
+        waits = other.waits;
     }
 
     private void grow(int length) {
@@ -96,6 +100,15 @@ final class Tour {
         return sum;
     }
 
+    /// Returns the seconds of waiting at the jobs from an index to the end.
+    int waitsFrom(SearchSpace space, int from) {
+        int sum = 0;
+        for (int at = from; at <= size; at++) {
+            sum += leaves[at] - space.service[job[at]] - leaves[at - 1] - space.seconds[place[at - 1]][place[at]];
+        }
+        return sum;
+    }
+
     /// Makes room for a job at an index. The caller must set the job and call `update`.
     void open(int at) {
         if (size + 3 > job.length) {
@@ -141,6 +154,7 @@ final class Tour {
             }
             leaves[at] = leave;
         }
+        waits = space.countsWaiting ? waitsFrom(space, 1) : 0;
         int[] closes = space.closesFor[kind];
         for (int at = last; at > 0; at--) {
             int latestStart = latest[at + 1] - space.seconds[place[at]][place[at + 1]] - space.service[job[at]];

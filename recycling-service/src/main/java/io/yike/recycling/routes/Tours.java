@@ -252,7 +252,7 @@ final class Tours {
             Tour tour = byVehicle[touched[index]];
             if (tour.size > 0
                     && (tour.leaves[0] + space.seconds[tour.place[0]][tour.place[1]] > tour.latest[1]
-                            || spareSeconds(touched[index]) < 0)) {
+                            || (space.shifts != null && !space.shifts.fits(space, byVehicle, touched[index])))) {
                 return false;
             }
         }

@@ -75,7 +75,7 @@ class CheckSetup {
                     case SLOT ->
                         freeSlots.stream()
                                 .noneMatch(slot -> pickupCrews.isEmpty() || isStaffed(slot, pickupCrews, daysOff));
-                    case POINT -> points.list(null, null, 1).isEmpty();
+                    case POINT -> !points.hasActive();
                     case DEVICE -> materialsWithDevice.isEmpty();
                     case PRICE ->
                         materialsWithDevice.isEmpty()

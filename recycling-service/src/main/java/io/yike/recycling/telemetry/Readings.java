@@ -2,7 +2,7 @@ package io.yike.recycling.telemetry;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.recycling.RecyclingSettings;
-import io.yike.recycling.forecast.HourlyFill;
+import io.yike.recycling.forecast.Level;
 import io.yike.recycling.telemetry.domain.AlarmKind;
 import io.yike.recycling.telemetry.domain.BinReadings;
 import io.yike.recycling.telemetry.domain.BinState;
@@ -29,6 +29,15 @@ import org.springframework.stereotype.Repository;
 /// Stores the readings of devices, and each bin's latest state.
 @Repository
 public class Readings {
+
+    /// SQL for the rows of `bin_state` with a current level from a trusted sensor. It has the parameters `now` and
+    /// `staleAfter`, in seconds.
+    public static final String CURRENT_LEVELS = """
+            SELECT s.* FROM bin_state s
+                LEFT JOIN device d ON d.bin_id = s.bin_id AND d.retired_at IS NULL
+                LEFT JOIN sensor_network n USING (network_id)
+            WHERE s.filled_at + make_interval(secs => coalesce(60 * n.stale_after_minutes, :staleAfter)) >= :now
+                AND NOT EXISTS (SELECT FROM stuck_alarm a WHERE a.bin_id = s.bin_id AND a.cleared_at IS NULL)""";
 
     private final JdbcClient jdbc;
     private final RecyclingSettings settings;
@@ -105,16 +114,16 @@ public class Readings {
     }
 
     /// Returns the bin's fill level at the first reading of each hour since the given time, oldest first.
-    public List<HourlyFill> hourly(UUID binId, Instant since) {
+    public List<Level> hourly(UUID binId, Instant since) {
         return jdbc.sql("""
-                SELECT DISTINCT ON (hour) date_trunc('hour', measured_at, 'UTC') AS hour, fill_percent
+                SELECT DISTINCT ON (hour) date_trunc('hour', measured_at, 'UTC') AS hour, measured_at, fill_percent
                 FROM reading
                 WHERE bin_id = :binId AND measured_at >= :since AND fill_percent IS NOT NULL
                 ORDER BY hour, measured_at
                 """)
                 .param("binId", binId)
                 .param("since", Row.utc(since))
-                .query(Row.to(row -> new HourlyFill(row.instant("hour"), row.real("fill_percent"))))
+                .query(Row.to(row -> new Level(row.instant("measured_at"), row.real("fill_percent"))))
                 .list();
     }
 

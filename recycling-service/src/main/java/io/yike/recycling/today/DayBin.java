@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lateSince the day of a scheduled visit that it has missed
 /// @param visitAt when the crew is expected, or emptied it
 /// @param retryAt the earliest next attempt after a failed one, if that is still ahead
+/// @param failure the reason that a crew gave at the last visit, which did not empty it
 record DayBin(
         UUID binId,
         UUID pointId,
@@ -24,6 +25,7 @@ record DayBin(
         @Nullable UUID crewId,
         @Nullable Instant visitAt,
         @Nullable Instant retryAt,
+        @Nullable String failure,
         @Nullable Unplanned unplanned) {
 
     enum State {
@@ -35,6 +37,6 @@ record DayBin(
     }
 
     boolean isUrgent() {
-        return cause == Cause.FULL || cause == Cause.REQUESTED;
+        return cause.isUrgent();
     }
 }

@@ -86,7 +86,10 @@ class DayRecords {
                         j.unplanned, f.fill_percent,
                         CASE WHEN j.state = 'open' AND c.next_visit < :day THEN c.next_visit::text END AS late_since,
                         CASE WHEN j.state = 'open' AND j.not_before > :now THEN j.not_before END AS retry_at,
-                        coalesce(s.crew_id, l.crew_id) AS crew_id,
+                        CASE WHEN j.state = 'open' AND j.not_before > j.raised_at THEN (
+                                    SELECT reason FROM stop tried WHERE tried.job_id = j.job_id AND tried.state = 'finished'
+                                    ORDER BY finished_at DESC LIMIT 1) END AS failure,
+                                coalesce(s.crew_id, l.crew_id) AS crew_id,
                         coalesce(j.ended_at, s.planned_at, l.expected_at) AS visit_at
                     FROM recycling_job j
                         JOIN collection_job_bin jb ON jb.job_id = j.job_id
@@ -123,6 +126,7 @@ class DayRecords {
                 row.findUuid("crew_id").orElse(null),
                 row.findInstant("visit_at").orElse(null),
                 row.findInstant("retry_at").orElse(null),
+                row.findText("failure").orElse(null),
                 state == DayBin.State.UNPLANNED ? WireValues.constant(Unplanned.class, row.text("unplanned")) : null);
     }
 

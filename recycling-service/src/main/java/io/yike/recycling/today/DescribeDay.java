@@ -6,6 +6,7 @@ import io.yike.recycling.collecting.Crews;
 import io.yike.recycling.collecting.domain.CityDay;
 import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.collecting.domain.DueBin;
+import io.yike.recycling.collecting.domain.Loaded;
 import io.yike.recycling.collecting.domain.Plant;
 import io.yike.recycling.points.Materials;
 import io.yike.recycling.points.domain.CityMaterial;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -45,7 +47,11 @@ class DescribeDay {
             Set<LocalDate> holidays,
             long emptiedGrams,
             List<NextDay> nextDays,
-            List<UnplannedPickup> unplannedPickups) {}
+            List<UnplannedPickup> unplannedPickups,
+            List<OffRoad> offRoad) {}
+
+    /// A crew that was taken off the road today, with what is still on board.
+    record OffRoad(Crew crew, Crews.Suspension suspension, Loaded load) {}
 
     /// @param beyondCapacity how many of its bins will probably not fit
     record NextDay(LocalDate date, int bins, int beyondCapacity) {}
@@ -114,7 +120,17 @@ class DescribeDay {
                 IntStream.rangeClosed(1, DAYS_AHEAD)
                         .mapToObj(ahead -> nextDay(today.day().plusDays(ahead), days, holidays))
                         .toList(),
-                records.listUnplannedPickups());
+                records.listUnplannedPickups(),
+                active.stream()
+                        .filter(crew ->
+                                Objects.requireNonNull(shifts.get(crew.id())).suspendedFor() != null)
+                        .flatMap(crew -> offRoad(crew).stream())
+                        .toList());
+    }
+
+    private Optional<OffRoad> offRoad(Crew crew) {
+        return crews.findSuspension(crew.id(), crew.day(clock.instant(), settings.zone()))
+                .map(suspension -> new OffRoad(crew, suspension, crews.loaded(crew.id())));
     }
 
     /// Whether the crew should be at work, and the planner has stopped waiting for it.

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class FillForecastTest {
     /// At a constant 2 % an hour from 40 %, the bin is full in 30 hours, with no error.
     @Test
     void extrapolatesAConstantRate() {
-        List<HourlyFill> history = history(7 * 24, _ -> 2);
+        List<Level> history = history(7 * 24, _ -> 2);
 
         Forecast forecast = forecast(history, 40).orElseThrow();
 
@@ -38,7 +39,7 @@ class FillForecastTest {
     /// evening.
     @Test
     void waitsForTheHoursInWhichItFills() {
-        List<HourlyFill> history = history(28 * 24, hour -> hour.getHour() == 18 || hour.getHour() == 19 ? 10 : 0);
+        List<Level> history = history(28 * 24, hour -> hour.getHour() == 18 || hour.getHour() == 19 ? 10 : 0);
 
         Forecast forecast = forecast(history, 85).orElseThrow();
 
@@ -50,9 +51,9 @@ class FillForecastTest {
     /// One outlier from a knocked sensor barely changes the forecast.
     @Test
     void toleratesASensorOutlier() {
-        List<HourlyFill> quiet = history(14 * 24, _ -> 1);
-        List<HourlyFill> knocked = new ArrayList<>(quiet);
-        knocked.set(100, new HourlyFill(quiet.get(100).hour(), 99));
+        List<Level> quiet = history(14 * 24, _ -> 1);
+        List<Level> knocked = new ArrayList<>(quiet);
+        knocked.set(100, new Level(quiet.get(100).at(), 99));
 
         Instant expected = forecast(quiet, 50).orElseThrow().fullAt();
         Instant actual = forecast(knocked, 50).orElseThrow().fullAt();
@@ -67,7 +68,7 @@ class FillForecastTest {
         int inside = 0;
         for (int seed = 1; seed <= 200; seed++) {
             Random random = new Random(seed);
-            List<HourlyFill> history = history(28 * 24, _ -> Math.max(0, 2 + random.nextGaussian()));
+            List<Level> history = history(28 * 24, _ -> Math.max(0, 2 + random.nextGaussian()));
             Forecast forecast = forecast(history, 20).orElseThrow();
             assertThat(forecast.errorPercent()).isCloseTo(1, within(0.3));
             double fill = 20;
@@ -106,24 +107,39 @@ class FillForecastTest {
     /// A gap in the history does not count as an hour without a rise.
     @Test
     void ignoresHoursWithoutAReading() {
-        List<HourlyFill> history = history(14 * 24, _ -> 2).stream()
-                .filter(hour -> hour.hour().getEpochSecond() / 3600 % 5 < 3)
+        List<Level> history = history(14 * 24, _ -> 2).stream()
+                .filter(hour -> hour.at().getEpochSecond() / 3600 % 5 < 3)
                 .toList();
 
         assertThat(forecast(history, 40).orElseThrow().fullAt()).isEqualTo(MONDAY.plus(Duration.ofHours(30)));
     }
 
-    private static Optional<Forecast> forecast(List<HourlyFill> history, double fill) {
-        return FillForecast.of(history, fill, MONDAY, SHANGHAI);
+    @Test
+    void learnsFromReadingsThatAreHoursApartAndWaver() {
+        Random random = new Random(1);
+        List<Level> history = IntStream.range(0, 100)
+                .mapToObj(index -> new Level(
+                        MONDAY.minus(Duration.ofMinutes(390L * (100 - index))),
+                        10 + 0.65 * index + random.nextInt(-5, 6)))
+                .toList();
+
+        Duration toFull =
+                Duration.between(MONDAY, forecast(history, 80).orElseThrow().fullAt());
+
+        assertThat(toFull.toHours()).as("0.1 % an hour").isBetween(150L, 250L);
+    }
+
+    private static Optional<Forecast> forecast(List<Level> history, double fill) {
+        return FillForecast.learn(history, SHANGHAI).flatMap(rates -> rates.full(new Level(MONDAY, fill)));
     }
 
     /// Builds a history of `hours` hours before Monday. The bin is emptied whenever it is full.
-    private static List<HourlyFill> history(int hours, ToDoubleFunction<ZonedDateTime> rise) {
-        List<HourlyFill> history = new ArrayList<>();
+    private static List<Level> history(int hours, ToDoubleFunction<ZonedDateTime> rise) {
+        List<Level> history = new ArrayList<>();
         double fill = 0;
         for (int hour = hours; hour >= 0; hour--) {
             Instant at = MONDAY.minus(Duration.ofHours(hour));
-            history.add(new HourlyFill(at, fill));
+            history.add(new Level(at, fill));
             fill += rise.applyAsDouble(at.atZone(SHANGHAI));
             fill = fill > 100 ? 0 : fill;
         }

@@ -123,7 +123,8 @@ class RegionsTest {
     @Test
     void oneCrewGetsTheMostUrgentJobsOfAWholeCity() {
         points(6000, 1);
-        jobs.set(17, jobs.get(17).withUrgency(9));
+        Job late = jobs.get(17);
+        jobs.set(17, new Job(late.place(), 0, 86_400, 60, 50, 50, late.skills(), 9));
         crews(1, 1);
 
         Regions.Division division = divide(NO_PLAN, 100);

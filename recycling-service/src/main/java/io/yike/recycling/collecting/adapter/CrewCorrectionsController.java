@@ -153,6 +153,7 @@ class CrewCorrectionsController implements CrewCorrectionsApi {
                         request.getCollectedQuantities(),
                         request.getExtraItems(),
                         request.getCashReceived()),
+                null,
                 Stripped.text(request.getReason(), "reason"),
                 List.of());
     }

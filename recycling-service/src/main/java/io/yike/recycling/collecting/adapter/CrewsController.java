@@ -38,6 +38,7 @@ import io.yike.recycling.collecting.RunShift;
 import io.yike.recycling.collecting.StopAnswer;
 import io.yike.recycling.collecting.StopReport;
 import io.yike.recycling.collecting.Stops;
+import io.yike.recycling.collecting.domain.BinProblem;
 import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.collecting.domain.CrewNotice;
 import io.yike.recycling.collecting.domain.JobState;
@@ -391,6 +392,10 @@ class CrewsController implements CrewsApi {
                         report.getCollectedQuantities(),
                         report.getExtraItems(),
                         report.getCashReceived()),
+                report.getProblem() == null
+                        ? null
+                        : WireValues.constant(
+                                BinProblem.class, report.getProblem().getValue()),
                 reason == null ? null : Stripped.text(reason, "reason"),
                 photoIds == null ? List.of() : photoIds);
         Instant at = Wire.happenedAt(report.getHappenedAt(), clock.instant());

@@ -31,26 +31,52 @@ public record BinCalendar(
     }
 
     /// Applies new days or holidays from `first` on. An overdue visit stays due.
-    public BinCalendar changed(VisitDays newDays, LocalDate today, LocalDate first, WorkingDays working) {
+    ///
+    /// @param isNewSchedule otherwise the next visit comes no later than it was promised, even on other days
+    public BinCalendar changed(
+            VisitDays newDays, boolean isNewSchedule, LocalDate today, LocalDate first, WorkingDays working) {
         if (nextVisit.isBefore(today)) {
             return new BinCalendar(newDays, nextVisit, from, countedAt, previousFrom);
         }
         LocalDate newFrom = later(from, newDays.equals(days) ? today : first);
-        return new BinCalendar(newDays, newDays.firstVisit(newFrom, working), newFrom, countedAt, previousFrom);
+        LocalDate visit = newDays.firstVisit(newFrom, working);
+        LocalDate next = isNewSchedule || !visit.isAfter(nextVisit) ? visit : promised(visit, newFrom, working);
+        return new BinCalendar(newDays, next, newFrom, countedAt, previousFrom);
+    }
+
+    /// Returns the working day for the promised visit. It moves back from a weekday that the crews have given up, and
+    /// forward from a holiday.
+    ///
+    /// @param following the calendar's next visit, which is later
+    private LocalDate promised(LocalDate following, LocalDate earliest, WorkingDays working) {
+        if (working.includes(nextVisit)) {
+            return nextVisit;
+        }
+        if (!working.weekdays().contains(nextVisit.getDayOfWeek())) {
+            for (LocalDate day = nextVisit; !day.isBefore(earliest); day = day.minusDays(1)) {
+                if (working.includes(day)) {
+                    return day;
+                }
+            }
+        }
+        return following.isAfter(nextVisit.plusDays(VisitDays.DAYS_TO_WAIT_FOR_THE_NEXT))
+                ? working.after(nextVisit)
+                : following;
     }
 
     /// Counts the bin's last visit. If that is older than the counted one, a correction has undone the counted one.
-    ///
-    /// @param wasRefused such a visit serves only what was already due
-    public BinCalendar visited(@Nullable Instant at, boolean wasRefused, ZoneId zone, WorkingDays working) {
+    public BinCalendar visited(@Nullable Instant at, ZoneId zone, WorkingDays working) {
         if (Objects.equals(at, countedAt)) {
             return this;
         }
         if (at == null || (countedAt != null && at.isBefore(countedAt))) {
-            return new BinCalendar(days, days.firstVisit(previousFrom, working), previousFrom, at, previousFrom);
+            LocalDate due = days.firstVisit(previousFrom, working);
+            // The undone visit may have been a promised one, between the calendar's days.
+            boolean wasEarlier = from.isAfter(previousFrom) && !due.isBefore(from);
+            return new BinCalendar(days, wasEarlier ? from.minusDays(1) : due, previousFrom, at, previousFrom);
         }
         LocalDate day = LocalDate.ofInstant(at, zone);
-        LocalDate next = wasRefused && day.isBefore(nextVisit) ? nextVisit : days.nextVisit(nextVisit, day, working);
+        LocalDate next = days.nextVisit(nextVisit, day, working);
         return new BinCalendar(
                 days,
                 next,

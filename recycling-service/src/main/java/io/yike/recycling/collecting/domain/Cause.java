@@ -8,5 +8,10 @@ public enum Cause {
     SOON_FULL,
     /// The level is unknown, and the bin has no schedule.
     SENSOR_SILENT,
-    SCHEDULED
+    SCHEDULED;
+
+    /// Whether such a bin goes before all routine visits.
+    public boolean isUrgent() {
+        return this == FULL || this == REQUESTED;
+    }
 }

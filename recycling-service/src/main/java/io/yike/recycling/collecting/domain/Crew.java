@@ -1,6 +1,7 @@
 package io.yike.recycling.collecting.domain;
 
 import io.yike.kit.time.Opening;
+import io.yike.kit.time.Span;
 import io.yike.recycling.pickups.domain.CatalogueItem;
 import io.yike.recycling.pickups.domain.PickupNeeds;
 import io.yike.recycling.points.domain.CityMaterial;
@@ -125,9 +126,14 @@ public record Crew(
                 .minusDays(1)
                 .datesUntil(LocalDate.ofInstant(end, zone).plusDays(1))
                 .filter(date -> worksOn(date, holidays))
-                .map(date -> new CityDay(date, zone))
-                .anyMatch(day -> day.at(shift.opensMinute() * 60L).isBefore(end)
-                        && day.at(shift.endMinute() * 60L).isAfter(start));
+                .map(date -> shiftOn(date, zone))
+                .anyMatch(span -> span.start().isBefore(end) && span.end().isAfter(start));
+    }
+
+    /// Returns the shift that would start on a day.
+    Span shiftOn(LocalDate date, ZoneId zone) {
+        var day = new CityDay(date, zone);
+        return new Span(day.at(shift.opensMinute() * 60L), day.at(shift.endMinute() * 60L));
     }
 
     /// The state of the crew's shift on one day.

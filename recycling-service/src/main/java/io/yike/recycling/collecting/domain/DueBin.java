@@ -1,8 +1,6 @@
 package io.yike.recycling.collecting.domain;
 
 import io.yike.recycling.schedules.domain.WorkingDays;
-import io.yike.recycling.telemetry.domain.FillRules;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Set;
@@ -14,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param causes why it joined the job; empty while a crew drives to a bin that has none left
 /// @param fillPercent its latest level, however old; null if it has none
-/// @param forecastAt when its latest forecast was made; null if it has none
-/// @param fullAt when that forecast expects it to be full; null if never
+/// @param limitAt when its latest forecast expects it to need a crew; null if it has none
 /// @param nextVisit null without a schedule
 public record DueBin(
         UUID binId,
@@ -24,8 +21,7 @@ public record DueBin(
         @Nullable Double fillPercent,
         boolean isStuck,
         boolean isSilent,
-        @Nullable Instant forecastAt,
-        @Nullable Instant fullAt,
+        @Nullable Instant limitAt,
         @Nullable LocalDate nextVisit) {
 
     /// The level of a scheduled bin without a usable reading. A schedule is made so that bins are rarely full.
@@ -41,14 +37,11 @@ public record DueBin(
     }
 
     /// Returns the causes that still hold. A request holds until staff withdraw it.
-    public Set<Cause> remainingCauses(FillRules rules, Instant now, LocalDate today) {
+    public Set<Cause> remainingCauses(NextChance chance, LocalDate today) {
         return causes.stream()
                 .filter(cause -> switch (cause) {
-                    case FULL -> mayBeAtLeast(rules.noLongerFull());
-                    case SOON_FULL ->
-                        mayBeAtLeast(rules.filling())
-                                && (forecastAt == null
-                                        || (fullAt != null && !fullAt.isAfter(now.plus(rules.lookAhead()))));
+                    case FULL, SOON_FULL ->
+                        !isStuck && (fillPercent == null || chance.holds(cause, fillPercent, limitAt));
                     case SENSOR_SILENT -> isSilent;
                     case SCHEDULED -> nextVisit != null && !nextVisit.isAfter(today);
                     case REQUESTED -> true;
@@ -56,23 +49,11 @@ public record DueBin(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private boolean mayBeAtLeast(double percent) {
-        return !isStuck && (fillPercent == null || fillPercent >= percent);
-    }
-
-    /// Returns the urgency of one cause. A bin that is full within an hour has 9, and one less for each further hour.
-    public int urgency(Cause cause, Instant now, LocalDate today, WorkingDays working) {
+    /// Returns the urgency of one cause.
+    public int urgency(Cause cause, LocalDate today, WorkingDays working) {
         return switch (cause) {
             case FULL, REQUESTED -> MAX_URGENCY;
-            case SOON_FULL ->
-                Math.clamp(
-                        MAX_URGENCY
-                                - 1
-                                - (fullAt == null
-                                        ? 0
-                                        : Duration.between(now, fullAt).toHours()),
-                        1,
-                        MAX_URGENCY - 1);
+            case SOON_FULL -> MAX_URGENCY - 1;
             case SENSOR_SILENT -> SILENT_URGENCY;
             case SCHEDULED -> scheduledUrgency(nextVisit == null ? 0 : working.between(nextVisit, today));
         };

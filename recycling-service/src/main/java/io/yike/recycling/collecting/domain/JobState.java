@@ -4,7 +4,7 @@ package io.yike.recycling.collecting.domain;
 public enum JobState {
     OPEN,
     COLLECTED,
-    /// The crew refused the load or had no access. An operator must check it.
+    /// The crew refused a pickup or had no access to it. A point's job stays open instead.
     REFUSED,
     /// The pickup ended without this job, for example by cancellation or timeout, or the bins are no longer due.
     VOID

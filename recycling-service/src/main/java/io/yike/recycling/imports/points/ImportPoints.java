@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -190,6 +191,7 @@ public class ImportPoints {
                     ? values.keySet()
                     : earlier.changes(point.id(), point.name(), values, field -> switch (field) {
                         case "name" -> !listedName.equals(point.name());
+                        case ListedAccess.FIELD -> !Objects.equals(site.isResidentsOnly(), point.isResidentsOnly());
                         case "place" -> point.place().metresTo(site.place()) > PointChange.MOVED_METRES;
                         default ->
                             listedBins.stream()
@@ -201,6 +203,9 @@ public class ImportPoints {
                     });
             String name = point == null || fields.contains("name") ? listedName : point.name();
             Coordinate place = point == null || fields.contains("place") ? site.place() : point.place();
+            boolean isResidentsOnly = (point == null || fields.contains(ListedAccess.FIELD))
+                    ? Boolean.TRUE.equals(site.isResidentsOnly())
+                    : point.isResidentsOnly();
             List<BinChange> bins = PointChange.applied(site, listedBins, fields);
             String reason = known != null && known.isRetired()
                     ? "retired"
@@ -224,6 +229,7 @@ public class ImportPoints {
                         point,
                         name,
                         place,
+                        isResidentsOnly,
                         site.number() != null
                                 && (known == null || known.number() == null)
                                 && !earlierIds.containsKey(i),
@@ -279,6 +285,8 @@ public class ImportPoints {
                 counts.entrySet().stream()
                         .map(each -> each.getKey() + ":" + each.getValue())
                         .collect(Collectors.joining(" ")));
+        Optional.ofNullable(site.isResidentsOnly())
+                .ifPresent(isSet -> values.put(ListedAccess.FIELD, isSet.toString()));
         Optional.ofNullable(site.number()).ifPresent(number -> values.put("siteNumber", number));
         return values;
     }

@@ -19,8 +19,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param number the operator's own number of the point
 /// @param name empty if the file has none
+/// @param isResidentsOnly null if the file does not say
 /// @param rows grows while the file is read
-record ListedSite(@Nullable String number, String name, Coordinate place, List<Row> rows) {
+record ListedSite(
+        @Nullable String number,
+        String name,
+        Coordinate place,
+        @Nullable Boolean isResidentsOnly,
+        List<Row> rows) {
 
     /// A usable row.
     ///
@@ -67,6 +73,9 @@ record ListedSite(@Nullable String number, String name, Coordinate place, List<R
         existenceFields().forEach((field, bin) -> values.put(field, "+1"));
         values.put("place", degrees());
         values.put("name", name);
+        if (isResidentsOnly != null) {
+            values.put(ListedAccess.FIELD, isResidentsOnly.toString());
+        }
         return values;
     }
 

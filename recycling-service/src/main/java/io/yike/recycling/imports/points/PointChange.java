@@ -28,6 +28,7 @@ record PointChange(
         @Nullable RecyclingPoint point,
         String name,
         Coordinate place,
+        boolean isResidentsOnly,
         boolean isNumberNew,
         List<BinChange> bins) {
 
@@ -102,8 +103,7 @@ record PointChange(
     }
 
     /// Returns the changes that an import applies. A material gains no more bins than the file has gained, so that a
-    /// bin
-    /// which was removed by hand stays removed.
+    /// bin which was removed by hand stays removed.
     ///
     /// @param fields those of [ListedSite#values] that have changed
     static List<BinChange> applied(ListedSite site, List<BinChange> listed, Set<String> fields) {
@@ -143,7 +143,10 @@ record PointChange(
     }
 
     boolean editsPoint() {
-        return point != null && (!name.equals(point.name()) || !place.equals(point.place()));
+        return point != null
+                && (!name.equals(point.name())
+                        || !place.equals(point.place())
+                        || isResidentsOnly != point.isResidentsOnly());
     }
 
     boolean changesAnything() {

@@ -56,6 +56,7 @@ final class PointColumns implements ListLayout {
         Map<String, List<String>> headings = new HashMap<>(PointWords.section("fields"));
         headings.putAll(ListedPlaces.HEADINGS);
         headings.put("houseNumber", List.of());
+        headings.put(ListedAccess.FIELD, List.of());
         return new Columns(headings).withCounts("count", "litres", "emptyDistance", "fullDistance");
     }
 
@@ -100,6 +101,12 @@ final class PointColumns implements ListLayout {
                 column -> column.hints(hint("count"))
                         && !column.hints(hint("litres"))
                         && column.figureShare(figure -> figure.value().intValue() <= RegisterPoint.MAX_BINS) > MOST);
+        choice.take(
+                ListedAccess.FIELD,
+                column -> column.hints(hint("access"))
+                        && column.filled() > 0
+                        && column.distinct() <= ListedAccess.MAX_VALUES
+                        && (column.distinct() > 1 || column.filledShare() < 1));
         choice.take("houseNumber", column -> column.hints(hint("houseNumber")));
         choice.take(
                 "siteNumber",

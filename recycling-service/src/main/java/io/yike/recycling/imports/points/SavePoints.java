@@ -112,12 +112,18 @@ class SavePoints {
                     site.place(),
                     bins,
                     new OpeningHours(Map.of(), Map.of()),
+                    change.isResidentsOnly(),
                     clock.instant(),
                     1,
                     null));
         } else {
-            writes.edits.add(
-                    new Points.Edit(pointId, point.version(), change.name(), point.secondName(), change.place()));
+            writes.edits.add(new Points.Edit(
+                    pointId,
+                    point.version(),
+                    change.name(),
+                    point.secondName(),
+                    change.place(),
+                    change.isResidentsOnly()));
         }
         for (int i = 0; i < bins.size(); i++) {
             BinChange each = change.bins().get(i);

@@ -46,6 +46,7 @@ final class SiteReader {
     private final ListedPlaces places;
     private final ListedMaterials materials;
     private final ListedSchedules schedules;
+    private final ListedAccess access;
     private final List<ColumnContent> perMaterial;
     private final Optional<UUID> network;
     private final List<ListedSite> sites = new ArrayList<>();
@@ -65,6 +66,7 @@ final class SiteReader {
         this.places = places;
         this.materials = materials;
         this.schedules = schedules;
+        this.access = new ListedAccess(file);
         this.perMaterial = perMaterial;
         this.network = network;
     }
@@ -80,7 +82,14 @@ final class SiteReader {
                 file.skip(row, unusable.reason());
             }
         }
-        return sites;
+        return sites.stream()
+                .map(site -> new ListedSite(
+                        site.number(),
+                        site.name(),
+                        site.place(),
+                        access.isResidentsOnly(site.rows().stream().map(ListedSite.Row::source)),
+                        site.rows()))
+                .toList();
     }
 
     private void add(TableRow source, Coordinate place) throws IOException {
@@ -94,7 +103,7 @@ final class SiteReader {
         }
         site = number.isEmpty() ? byPlace.get(spot) : site;
         if (site == null) {
-            site = new ListedSite(number.isEmpty() ? null : number, name(source), place, new ArrayList<>());
+            site = new ListedSite(number.isEmpty() ? null : number, name(source), place, null, new ArrayList<>());
         } else if (row.isAssumed() && !countsEachRow() && row.bins().getFirst().sensor() == null) {
             row = new ListedSite.Row(source, List.of(), true);
         }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param bins oldest first
 /// @param hours empty if it is always open
+/// @param isResidentsOnly whether it is for the residents of its building, and is not offered to others
 /// @param version incremented by each edit
 /// @param retiredAt null while it is active
 public record RecyclingPoint(
@@ -22,6 +23,7 @@ public record RecyclingPoint(
         Coordinate place,
         List<Bin> bins,
         OpeningHours hours,
+        boolean isResidentsOnly,
         Instant registeredAt,
         int version,
         @Nullable Instant retiredAt) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// @param week which of the `everyWeeks` weeks has the visits, counted from 0 and from Monday, 29 December 1969
 public record VisitDays(Set<DayOfWeek> weekdays, int everyWeeks, int week) {
 
-    private static final int DAYS_TO_WAIT_FOR_THE_NEXT = 2;
+    public static final int DAYS_TO_WAIT_FOR_THE_NEXT = 2;
 
     public VisitDays {
         weekdays = Set.copyOf(weekdays);

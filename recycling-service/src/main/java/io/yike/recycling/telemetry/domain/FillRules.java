@@ -6,8 +6,8 @@ import java.time.Duration;
 /// bins overflow. A false reading is undone by the next one instead.
 ///
 /// @param filling the level from which a bin gets a forecast, in percent
-/// @param full the level at which it counts as full
-/// @param lookAhead a bin that is forecast to be full within this time counts as soon full
+/// @param full the level at which it counts as full, unless its forecast says that it can wait
+/// @param lookAhead the crews' working time within which a bin must not reach the [#limit]
 public record FillRules(double filling, double full, Duration lookAhead) {
 
     /// How long a sensor is ignored if its first reading after a complete emptying is still full.
@@ -18,6 +18,11 @@ public record FillRules(double filling, double full, Duration lookAhead) {
 
     /// A level that wavers around [#full] must not send and recall a crew by turns.
     private static final double MARGIN_PERCENT = 10;
+
+    /// Returns the level that a crew should come before. The rest is room for the forecast's error.
+    public double limit() {
+        return Math.min(100, full + MARGIN_PERCENT);
+    }
 
     /// Returns the level below which a bin is no longer full.
     public double noLongerFull() {

@@ -26,6 +26,7 @@ class RecyclingPointTest {
                 new Coordinate(31, 121),
                 List.of(),
                 new OpeningHours(weekly, Map.of()),
+                false,
                 Instant.EPOCH,
                 1,
                 null);
