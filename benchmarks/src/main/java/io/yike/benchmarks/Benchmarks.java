@@ -1,6 +1,7 @@
 package io.yike.benchmarks;
 
 import io.yike.benchmarks.addresses.AddressesBench;
+import io.yike.benchmarks.bins.BinsBench;
 import io.yike.benchmarks.booking.AvailabilityBench;
 import io.yike.benchmarks.collection.CollectionBench;
 import io.yike.benchmarks.dispatch.CouriersBench;
@@ -49,6 +50,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RoadsBench.class,
             RoutesBench.class,
             CollectionBench.class,
+            BinsBench.class,
             SitesBench.class,
             GapsBench.class,
             AddressesBench.class,
