@@ -145,6 +145,7 @@ export type Incident = Deliveries['Incident'];
 export type Alarm = Recycling['Alarm'];
 export type CollectionDay = Recycling['CollectionDay'];
 export type MaterialDay = Recycling['MaterialDay'];
+export type DayPoint = Recycling['DayPoint'];
 export type DueBin = Recycling['DueBin'];
 export type Role = Identities['Role'];
 export type Client = Identities['Client'];

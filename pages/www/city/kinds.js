@@ -9,7 +9,6 @@ import { cityZone, UserError } from '../shared/i18n.js';
 import { materialName } from '../shared/materials.js';
 import {
   allCouriers,
-  allPoints,
   facilities,
   materials,
   organisationName,
@@ -17,6 +16,7 @@ import {
   organisations,
   stores,
 } from './lists.js';
+import { editedPoints } from './points.js';
 import { texts } from './records/texts.js';
 
 /** @typedef {import('../shared/forms.js').Field} Field */
@@ -24,7 +24,7 @@ import { texts } from './records/texts.js';
 /** @typedef {{lat: number, lng: number, datum?: string}} Point */
 /**
  * @typedef {{
- *   list: () => import('../shared/polling.js').Polled<any[]>,
+ *   list: () => {reload: () => Promise<void>},
  *   id: (record: any) => string,
  *   name: (record: any) => string,
  *   isRetired: (record: any) => boolean,
@@ -296,13 +296,25 @@ export const KINDS = {
       ),
   },
   points: {
-    list: allPoints,
+    list: () => editedPoints,
     id: point => point.pointId,
     name: nameOf,
     isRetired: point => Boolean(point.retiredAt),
     point: point => point.place,
     isRetiredPermanently: true,
-    fields: point => [name(point), ...secondName(point), ...(point ? [] : newBinFields())],
+    fields: point => [
+      name(point),
+      ...secondName(point),
+      ...(point ? [] : newBinFields()),
+      {
+        name: 'residentsOnly',
+        label: texts.residentsOnly,
+        hint: texts.residentsOnlyMeans,
+        kind: 'tick',
+        value: point?.residentsOnly,
+        isOptional: true,
+      },
+    ],
     read: id => sendRequest('GET', `/v1/recycling-points/${id}`),
     add: (answers, place) =>
       requestWithRetry('POST', '/v1/recycling-points', {
@@ -311,12 +323,19 @@ export const KINDS = {
         place,
         streams: [],
         bins: newBins(answers),
+        residentsOnly: Boolean(answers.residentsOnly),
       }),
     change: (point, answers, match, place) =>
       requestWithRetry(
         'PUT',
         `/v1/recycling-points/${point.pointId}`,
-        { name: answers.name, ...changedSecondName(answers, point), place: place ?? point.place, hours: point.hours },
+        {
+          name: answers.name,
+          ...changedSecondName(answers, point),
+          place: place ?? point.place,
+          hours: point.hours,
+          residentsOnly: Boolean(answers.residentsOnly),
+        },
         { match },
       ),
     retire: point => requestWithRetry('POST', `/v1/recycling-points/${point.pointId}/retire`),

@@ -19,8 +19,6 @@ export const MAX_RECORDS = MAX_PAGES * 200;
 export const stores = polled(() => fetchAll('/v1/stores'), 60);
 /** @type {List<import('../types.js').Courier>} */
 export const allCouriers = polled(() => fetchAll('/v1/couriers', MAX_PAGES), 30);
-/** @type {List<import('../types.js').RecyclingPoint>} */
-export const allPoints = polled(() => fetchAll('/v1/recycling-points', MAX_PAGES), 60);
 /** @type {List<import('../types.js').CityMaterial>} */
 export const materials = polled(async () => (await requestJson('GET', '/v1/materials')).items, 60);
 /** @type {List<import('../types.js').Facility>} */

@@ -1,4 +1,4 @@
-/// The texts of the map, unmet demand and Needs attention, together with those of the frame.
+/// The texts of the map and Needs attention, together with those of the frame.
 import { loadTexts } from '../shared/i18n.js';
 import { texts as frameTexts } from './frame/texts.js';
 

@@ -12,9 +12,12 @@ import { loadSummary, placeOf, stopCard } from './stop-card.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Stop} Stop */
-/** @typedef {'partly' | 'refused' | 'no_access'} Trouble */
+/** @typedef {'collected' | 'partly' | 'refused' | 'no_access'} Trouble */
 
 const TROUBLES = /** @type {const} */ (['partly', 'refused', 'no_access']);
+/** The API's name for each of `texts.binReasons`. */
+const BIN_PROBLEMS = ['access_blocked', 'wrong_waste', 'damaged', 'vehicle_full', 'hazardous'];
+
 const corrections = lazyView(() => import('./corrections.js'), linePlaceholder);
 
 /**
@@ -23,6 +26,7 @@ const corrections = lazyView(() => import('./corrections.js'), linePlaceholder);
  *   weights?: Record<string, string>,
  *   trouble: Trouble | '',
  *   why: string,
+ *   detail?: string,
  *   photo: string,
  *   taken?: Record<number, number>,
  *   extras?: import('./corrections.js').Extra[],
@@ -268,7 +272,7 @@ async function sendReports(visit, bodies, title, next) {
   try {
     for (const [index, body] of bodies.entries()) {
       const [stop, after] = visit.slice(index);
-      const proof = photo && body.outcome !== 'collected' ? { photo: fromDataUrl(photo) } : {};
+      const proof = photo && body.reason ? { photo: fromDataUrl(photo) } : {};
       await recordAction(stop, 'finish', title, body, proof);
       if (after && stateOf(after) === 'planned') await recordAction(after, 'arrive', texts.here);
       saveDraft(`stop ${stop.stopId}`, null);
@@ -296,14 +300,16 @@ function troublePart(visit) {
   const skip = () =>
     finish(visit, [{ outcome: 'collected', ...weightBody(stop) }], texts.loaded, { isInTrouble: true });
   const isPartly = form.trouble === 'partly';
+  const needsWeight = isPoint && (isPartly || form.trouble === 'collected');
   const lines = stop.items ?? [];
   const needsLines = isPartly && !isPoint;
+  const reason = [form.why, form.detail?.trim()].filter(Boolean).join(': ');
   const isComplete =
     form.trouble &&
-    form.why.trim().length >= 3 &&
+    reason.length >= 3 &&
     form.photo &&
     isPaid(stop) &&
-    (!isPartly || !isPoint || areWeighed([stop])) &&
+    (!needsWeight || areWeighed([stop])) &&
     (!needsLines ||
       (lines.some(item => takenOf(item) < item.quantity) && (lines.some(takenOf) || form.extras?.length)));
   return html`${
@@ -314,7 +320,7 @@ function troublePart(visit) {
     }
     <fieldset class="stack">
       <legend>${texts.howMuch}</legend>
-      ${TROUBLES.map(
+      ${[...TROUBLES, ...(isPoint ? /** @type {const} */ (['collected']) : [])].map(
         each =>
           html`<label class="pick line"
             ><input
@@ -327,7 +333,7 @@ function troublePart(visit) {
       )}
     </fieldset>
     ${needsLines ? html`${lines.map(takenField)}${extrasPart()}` : nothing}
-    ${isPartly && isPoint ? weightFields([stop]) : nothing}
+    ${needsWeight ? weightFields([stop]) : nothing}
     <fieldset class="row wrap">
       <legend>${texts.why}</legend>
       ${reasons.map(
@@ -344,10 +350,10 @@ function troublePart(visit) {
     </fieldset>
     <label class="field"
       >${texts.orSay}<input
-        maxlength="200"
+        maxlength="150"
         autocomplete="off"
-        .value=${reasons.includes(form.why) ? '' : form.why}
-        @input=${(/** @type {Event & {target: HTMLInputElement}} */ event) => updateForm({ why: event.target.value })}
+        .value=${form.detail ?? ''}
+        @input=${(/** @type {Event & {target: HTMLInputElement}} */ event) => updateForm({ detail: event.target.value })}
     /></label>
     <div class="row wrap">
       ${cameraButton(
@@ -368,8 +374,9 @@ function troublePart(visit) {
           visit,
           affected.map(() => ({
             outcome: form.trouble,
-            reason: form.why.trim(),
-            ...(isPartly && isPoint && weightBody(stop)),
+            reason,
+            ...(isPoint && { problem: BIN_PROBLEMS[reasons.indexOf(form.why)] ?? 'other' }),
+            ...(needsWeight && weightBody(stop)),
             ...(needsLines && {
               collectedQuantities: lines.map(item => ({ line: item.line, quantity: takenOf(item) })),
               ...extrasBody(stop),

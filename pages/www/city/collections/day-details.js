@@ -143,11 +143,11 @@ function nextDaysCard({ nextDays }) {
 
 /**
  * @param {Day} day
- * @param {import('../../types.js').RecyclingPoint[]} points
+ * @param {import('../../types.js').DayPoint[]} points
  */
 export const dayDetails = (day, points) =>
   html`<div class="cols">
-    <div class="stack">${dayMap(points, day.materials)}${urgentTable()}${fullestTable(points)}</div>
+    <div class="stack">${dayMap(points, day.materials)}${urgentTable()}${fullestTable()}</div>
     <div class="stack">
       ${materialsCard(day)}${nextDaysCard(day)}
       ${stuck(({ stuckAbout }) => stuckAbout(points.map(point => point.pointId)))}

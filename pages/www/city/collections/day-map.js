@@ -9,7 +9,7 @@ import { dueBins } from './due-bins.js';
 import { texts } from './texts.js';
 
 /**
- * @typedef {import('../../types.js').RecyclingPoint} Point
+ * @typedef {import('../../types.js').DayPoint} Point
  * @typedef {import('../../shared/map/map.js').Spot} Spot
  */
 
@@ -47,7 +47,7 @@ function spotsOf(points, bins, material) {
   for (const bin of (bins ?? []).filter(isChosen))
     looks.set(bin.pointId, Math.max(looks.get(bin.pointId) ?? 0, LOOK_OF_STATE[bin.state]));
   const spots = points
-    .filter(point => !point.retiredAt && (!material || point.bins?.some(isChosen)))
+    .filter(point => !material || point.materialCodes.includes(material))
     .map(point => ({ point, look: looks.get(point.pointId) ?? 0 }))
     .sort((a, b) => a.look - b.look)
     .map(({ point, look }) => ({

@@ -1,23 +1,25 @@
 /// The tables of today's bins: why each is due, and when a crew comes or why none does.
-import { now, requestJson } from '../../shared/api.js';
+import { requestJson } from '../../shared/api.js';
 import { addDays, formatDay, formatTime } from '../../shared/i18n.js';
 import { materialName } from '../../shared/materials.js';
 import { nameOf } from '../../shared/names.js';
-import { isOpen } from '../../shared/point-hours.js';
+import { pageQuery } from '../../shared/lists.js';
 import { cachedResource, polled } from '../../shared/polling.js';
 import { html, nothing } from '../../shared/render.js';
 import { dataTable, formatCount, noValue } from '../../shared/table/table.js';
 import { viewLink } from '../../shared/url-state.js';
 import { FULL_PERCENT, meter, percent, timeText, today } from '../figures.js';
-import { allPoints, recordLink } from '../lists.js';
+import { recordLink } from '../lists.js';
 import { memoized } from '../parts.js';
+import { dayPoints, pointPage } from '../points.js';
 import { binsLink, collectionDay } from '../stuck/bins.js';
 import { texts as cityTexts } from '../texts.js';
 import { texts } from './texts.js';
 
 /**
  * @typedef {import('../../types.js').DueBin} DueBin
- * @typedef {import('../../types.js').RecyclingPoint} Point
+ * @typedef {import('../../types.js').DayPoint} Point
+ * @typedef {{name: string, secondName?: string}} Named
  */
 
 const SHORT_TABLE = 5;
@@ -29,8 +31,8 @@ const pointsById = memoized(
   (/** @type {Point[] | null} */ points) => new Map((points ?? []).map(point => [point.pointId, point])),
 );
 /** @param {DueBin} bin */
-const pointOf = bin => pointsById(allPoints().value).get(bin.pointId);
-/** @param {Point} [point] */
+const pointOf = bin => pointsById(dayPoints().value).get(bin.pointId);
+/** @param {Named} [point] */
 const pointName = point => (point ? nameOf(point) : '');
 const materials = () => collectionDay().value?.materials ?? [];
 
@@ -52,12 +54,11 @@ function why({ lateSince, cause, fillPercent }) {
 /** @param {DueBin} bin */
 function nextVisit(bin) {
   const { state, visitAt, retryAt, unplanned } = bin;
-  if (retryAt) return texts.retryAt(timeText(retryAt));
+  if (retryAt) return [texts.retryAt(timeText(retryAt)), bin.failure].filter(Boolean).join(' · ');
   if (unplanned) {
     // To the planner, a closed point is one that it cannot reach in time.
     const lacksTime = unplanned === 'out_of_reach' || unplanned === 'no_time_left';
-    const hours = pointOf(bin)?.hours;
-    if (lacksTime && hours && !isOpen(hours, now())) return texts.pointClosed;
+    if (lacksTime && pointOf(bin)?.closed) return texts.pointClosed;
     return unplanned === 'skills_missing' ? texts.noCrewForMaterial : cityTexts.unplanned[unplanned];
   }
   if (!visitAt) return texts.beingPlanned;
@@ -69,7 +70,7 @@ function nextVisit(bin) {
   return `${crew ? nameOf(crew) : texts.onRoute} · ${formatTime(visitAt)}`;
 }
 
-/** @param {Point} [point] */
+/** @param {Named} [point] */
 const pointCell = point => html`<span class="cut short">${pointName(point) || noValue}</span>`;
 
 /** @type {Pick<import('../../shared/table/table.js').Table<DueBin>, 'key' | 'href' | 'columns'>} */
@@ -136,9 +137,8 @@ export const binsPage = () =>
     })}
   </main>`;
 
-const fullestOf = memoized((/** @type {Point[]} */ points) =>
-  points
-    .filter(point => !point.retiredAt)
+const fullestOf = memoized((/** @type {import('../../types.js').RecyclingPoint[] | undefined} */ points) =>
+  (points ?? [])
     .flatMap(point =>
       (point.bins ?? [])
         .filter(bin => bin.state === 'known')
@@ -149,20 +149,29 @@ const fullestOf = memoized((/** @type {Point[]} */ points) =>
 );
 
 /** @param {ReturnType<typeof fullestOf>[number]} row */
-function visitOfFullest({ bin, fill }) {
+function visitOfFullest({ bin }) {
   const bins = dueBins().value;
   const due = bins?.find(each => each.binId === bin.binId);
   if (due && isWaiting(due)) return nextVisit(due);
   if (bin.nextVisit) return formatDay(bin.nextVisit);
-  return bins ? (fill >= FULL_PERCENT ? texts.visitedLately : texts.notDue) : noValue;
+  return bins ? (due ? texts.visitedLately : texts.notDue) : noValue;
 }
 
 /**
- * The fullest of the bins that report their level, if there are any.
- * @param {Point[]} points
+ * Only a single point is read with its forecasts.
+ * @param {string} pointId
+ * @param {string} [binId]
  */
-export function fullestTable(points) {
-  const rows = fullestOf(points);
+function fullAt(pointId, binId) {
+  /** @type {import('../../types.js').RecyclingPoint | undefined} */
+  const point = cachedResource(`/v1/recycling-points/${pointId}`);
+  const forecast = point?.bins.find(bin => bin.binId === binId)?.fullAt;
+  return forecast ? timeText(forecast.at) : noValue;
+}
+
+/** The fullest of the bins that report their level, if there are any. */
+export function fullestTable() {
+  const rows = fullestOf(pointPage(`order=fullest&${pageQuery(SHORT_TABLE)}`).value?.items);
   if (!rows.length) return nothing;
   return dataTable({
     label: texts.fullestBins,
@@ -182,7 +191,7 @@ export function fullestTable(points) {
             >${meter(fill / 100, fill < FULL_PERCENT ? '' : 'full')}<b>${percent(fill / 100)}</b></span
           >`,
       },
-      { label: texts.fullAt, cell: ({ bin }) => (bin.fullAt ? timeText(bin.fullAt.at) : noValue) },
+      { label: texts.fullAt, cell: ({ point, bin }) => fullAt(point.pointId, bin.binId) },
       { label: texts.nextVisit, cell: row => html`<span class="visit">${visitOfFullest(row)}</span>` },
     ],
   });

@@ -41,6 +41,10 @@ export default {
   noPoints: 'No recycling points yet',
   setUp: 'Set up recycling',
   notDue: 'Not due yet',
+
+  crewsPhoto: 'The crew’s photo',
+  closeProblem: 'Mark as dealt with',
+  closingMeans: 'A bin that was not emptied stays due.',
   visitedLately: 'Visited lately',
   retryAt: time => `Next attempt after ${time}`,
   beingPlanned: 'Being planned',

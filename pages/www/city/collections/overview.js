@@ -5,7 +5,8 @@ import { html, icon, nothing } from '../../shared/render.js';
 import { loadStyles } from '../../shared/styles.js';
 import { formatCount, totalsCard } from '../../shared/table/table.js';
 import { urlState, viewLink } from '../../shared/url-state.js';
-import { allPoints, recordLink } from '../lists.js';
+import { recordLink } from '../lists.js';
+import { dayPoints } from '../points.js';
 import { loadingOrError } from '../parts.js';
 import { binsLink, collectionDay, replan } from '../stuck/bins.js';
 import { dueOf, plannedOf, weightText } from './day-sums.js';
@@ -81,7 +82,7 @@ export function overviewPage() {
   if (urlState().list === 'bins') return bins(({ binsPage }) => binsPage());
   // The details load while the day does.
   details(() => html``);
-  const points = allPoints().value;
+  const points = dayPoints().value;
   const day = collectionDay().value;
   const actions = html`<div class="page-actions">
     <button ?disabled=${isRunning('replan')} @click=${() => runAction('replan', replanRoutes, texts.replanned)}>
@@ -89,7 +90,7 @@ export function overviewPage() {
     </button>
     ${points && day ? mainAction(day) : nothing}
   </div>`;
-  if (!points || !day) return html`<main>${actions}${loadingOrError(points ? collectionDay() : allPoints())}</main>`;
+  if (!points || !day) return html`<main>${actions}${loadingOrError(points ? collectionDay() : dayPoints())}</main>`;
   if (!day.materials.length)
     return html`<main>
       ${actions}

@@ -43,6 +43,10 @@ export default {
   noPoints: 'Ainda sem pontos de reciclagem',
   setUp: 'Configurar a reciclagem',
   notDue: 'Ainda não é preciso',
+
+  crewsPhoto: 'Fotografia da equipa',
+  closeProblem: 'Marcar como tratado',
+  closingMeans: 'Um contentor que não foi esvaziado continua por recolher.',
   visitedLately: 'Visitado há pouco',
   retryAt: time => `Nova tentativa após ${time}`,
   beingPlanned: 'Em planeamento',

@@ -38,6 +38,10 @@ export default {
   noPoints: '还没有回收点',
   setUp: '开通回收服务',
   notDue: '暂不需要',
+
+  crewsPhoto: '清运队拍的照片',
+  closeProblem: '标为已处理',
+  closingMeans: '没有清空的回收箱仍会安排清运。',
   visitedLately: '近期已到访',
   retryAt: (/** @type {string} */ time) => `${time} 后再次清运`,
   beingPlanned: '正在排线',

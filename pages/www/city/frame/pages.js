@@ -95,7 +95,7 @@ const programmes = lazyView(() => import('../programmes/programmes.js'));
 const campaigns = lazyView(() => import('../festivals/campaigns.js'));
 const festivals = lazyView(() => import('../festivals/festivals.js'));
 const missing = lazyView(() => import('../missing/missing.js'));
-const unmet = lazyView(() => import('../unmet.js'));
+const unmet = lazyView(() => import('../unmet/unmet.js'));
 const plans = lazyView(() => import('../plans/plans.js'));
 const circles = lazyView(() => import('../plans/circles.js'));
 const outlets = lazyView(() => import('../outlets/outlets.js'));

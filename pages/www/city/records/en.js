@@ -82,6 +82,10 @@ export default {
 
   bins: 'Bins',
   fullestBin: 'Fullest bin',
+
+  residentsOnly: 'For its building’s residents only',
+  residentsOnlyMeans: 'It is left out of lists and maps. Its residents find it by its link.',
+  linkForResidents: 'Link for the residents',
   nearlyFull: 'Nearly full',
   binVolume: material => `${material} (litres)`,
   binVolumeHint: 'Enter the volume of each bin that the point has. You can add more bins afterwards.',

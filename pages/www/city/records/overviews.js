@@ -1,4 +1,5 @@
 /// The records of couriers, facilities, recycling points and organisations, and the cards that records share.
+import { copyableText } from '../../shared/copy.js';
 import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { openFormDialog } from '../../shared/forms.js';
 import { commonTexts, formatLongDay, formatMoney, localDate } from '../../shared/i18n.js';
@@ -169,7 +170,14 @@ const pointOverview = (point, write) => ({
     >${texts.pages.devices}</a
   >`,
   main: bins(module => module.pointBins(point, write)),
-  side: html`${placeMap(point.place, 'bin')}`,
+  side: html`${placeMap(point.place, 'bin')}${
+    point.residentsOnly
+      ? html`<section class="card">
+          <h2>${texts.residentsOnly}</h2>
+          ${copyableText(texts.linkForResidents, `${location.origin}/resident/away/#/point/${point.pointId}`)}
+        </section>`
+      : nothing
+  }`,
 });
 
 /**

@@ -84,6 +84,10 @@ export default {
 
   bins: 'Contentores',
   fullestBin: 'Contentor mais cheio',
+
+  residentsOnly: 'Só para os moradores do prédio',
+  residentsOnlyMeans: 'Não aparece em listas nem mapas. Os moradores encontram-no pela ligação.',
+  linkForResidents: 'Ligação para os moradores',
   nearlyFull: 'Quase cheio',
   binVolume: material => `${material} (litros)`,
   binVolumeHint: 'Indique o volume de cada contentor do ponto. Pode adicionar mais depois.',

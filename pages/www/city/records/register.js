@@ -4,12 +4,11 @@ import { lazyView } from '../../shared/lazy.js';
 import { binsSummary, scheduleText } from '../../shared/materials.js';
 import { addressOf, nameOf } from '../../shared/names.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { dataTable, formatCount, noValue } from '../../shared/table/table.js';
+import { cursorPager, cursorQuery, dataTable, formatCount, noValue } from '../../shared/table/table.js';
 import { FULL_PERCENT, meter, percent } from '../figures.js';
 import {
   actsAs,
   allCouriers,
-  allPoints,
   facilities,
   MAX_RECORDS,
   organisationName,
@@ -18,7 +17,8 @@ import {
   recordLink,
   stores,
 } from '../lists.js';
-import { activeChip, courierChip, fillOf, hasSensor, pointChip } from './states.js';
+import { editedPoints, listedPoints } from '../points.js';
+import { activeChip, courierChip, fillOf, pointChip } from './states.js';
 import { unreachableCard } from '../unreachable/card.js';
 import { texts } from './texts.js';
 
@@ -116,19 +116,15 @@ const nextVisitOf = point =>
 
 /** @returns {Table<import('../../types.js').RecyclingPoint>} */
 const pointsTable = () => ({
-  source: allPoints(),
-  rows: allPoints().value,
+  source: listedPoints(cursorQuery()),
+  rows: listedPoints(cursorQuery()).value?.items,
+  pager: cursorPager(listedPoints(cursorQuery()).value),
   key: point => point.pointId,
-  views: [
-    ALL,
-    { name: 'full', label: texts.nearlyFull, test: row => !row.retiredAt && fillOf(row) >= FULL_PERCENT, isHot: true },
-    { name: 'unknown', label: texts.noReading, test: row => !row.retiredAt && hasSensor(row) && fillOf(row) < 0 },
-    retiredView(point => point.retiredAt),
-  ],
-  search: { label: texts.findByName, text: bothNames },
+  views: [ALL, { name: 'full', label: texts.nearlyFull }, { name: 'unknown', label: texts.noReading }],
+  search: { label: texts.findByName },
   empty: { icon: 'again', text: texts.noneYet },
   columns: [
-    nameColumn(),
+    nameColumn(point => (point.residentsOnly ? texts.residentsOnly : '')),
     { label: texts.state, cell: pointChip },
     { label: texts.bins, cell: row => binsSummary(row.bins) },
     {
@@ -227,7 +223,7 @@ export function registerPage(view) {
   const table = /** @type {() => Table<any>} */ (TABLES[view])();
   return html`<main>
     <div class="page-actions">
-      ${view === 'points' ? imports(({ importButton }) => importButton('points', allPoints().reload)) : nothing}
+      ${view === 'points' ? imports(({ importButton }) => importButton('points', editedPoints.reload)) : nothing}
       ${view === 'couriers' ? courierList(m => m.courierImport({ reload: allCouriers().reload, fleets: organisationOptions('fleet') })) : nothing}
       <a class="button go" href=${recordLink(view, 'new')}>${icon('plus')}${texts.add[name]}</a>
     </div>

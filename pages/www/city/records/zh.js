@@ -77,6 +77,10 @@ export default {
 
   bins: '回收箱',
   fullestBin: '最满的箱',
+
+  residentsOnly: '仅限本楼居民',
+  residentsOnlyMeans: '不在列表和地图中显示。居民通过链接找到它。',
+  linkForResidents: '给居民的链接',
   nearlyFull: '将满',
   binVolume: (/** @type {string} */ material) => `${material}（升）`,
   binVolumeHint: '请填写该回收点各回收箱的容积，之后还可以继续添加。',

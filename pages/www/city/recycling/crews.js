@@ -214,8 +214,11 @@ const retire = crew =>
 const shift = lazyView(() => import('../collections/support/crew-shift.js'), linePlaceholder);
 
 /** @param {Crew} crew */
+const shiftText = crew => (crew.suspendedFor ? texts.offRoad : texts.shiftStates[crew.shift]);
+
+/** @param {Crew} crew */
 const crewDetails = crew =>
-  html`${detailHeading('crews', nameOf(crew), `${shiftHours(crew)} · ${texts.shiftStates[crew.shift]}`)}
+  html`${detailHeading('crews', nameOf(crew), `${shiftHours(crew)} · ${shiftText(crew)}`)}
     <section class="card">
       <dl class="bill">
         <div>
@@ -266,7 +269,7 @@ const crewsTable = () =>
         name: 'state',
         label: texts.status,
         sortBy: crew => crew.shift,
-        cell: crew => stateChip(texts.shiftStates[crew.shift], crew.shift === 'started' ? '' : 'off'),
+        cell: crew => stateChip(shiftText(crew), crew.suspendedFor ? 'hot' : crew.shift === 'started' ? '' : 'off'),
       },
       {
         name: 'shift',

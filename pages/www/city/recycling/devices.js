@@ -3,12 +3,14 @@ import { requestJson, requestWithRetry, newIdempotencyKey } from '../../shared/a
 import { viewLink, urlState } from '../../shared/url-state.js';
 import { copyableText } from '../../shared/copy.js';
 import { openFormDialog } from '../../shared/forms.js';
+import { polledByKey } from '../../shared/polling.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { binName } from '../../shared/materials.js';
 import { nameOf } from '../../shared/names.js';
 import { formatTime, localDate, formatDay } from '../../shared/i18n.js';
-import { dataTable, noValue } from '../../shared/table/table.js';
-import { KINDS } from '../kinds.js';
+import { cursorPager, cursorQuery, dataTable, noValue } from '../../shared/table/table.js';
+import { loadingOrError } from '../parts.js';
+import { editedPoints, listedPoints } from '../points.js';
 import { devicesOf, disableClients, isIn } from './bin-devices.js';
 import { actionsColumn, confirmRetire, detailHeading, introduction, linkTo, nameColumn, rowButton } from './parts.js';
 import { binChoice, connectSensor } from './sensors/connect.js';
@@ -20,7 +22,8 @@ import { texts } from './texts.js';
 /** @typedef {Point['streams'][number]} Bin */
 /** @typedef {import('../../types.js').RecyclingDevice} Device */
 
-const points = KINDS.points.list;
+/** @type {(pointId: string) => import('../../shared/polling.js').Polled<Point>} */
+const pointOf = polledByKey(pointId => requestJson('GET', `/v1/recycling-points/${encodeURIComponent(pointId)}`), 60);
 
 /** @param {Record<string, string>} credentials */
 const showCredentials = credentials =>
@@ -55,7 +58,7 @@ function registerForm(point, bin, old) {
         { material: bin.material, binId: bin.binId },
         { key: deviceKey },
       );
-      reload(devicesOf(pointId), points());
+      reload(devicesOf(pointId), editedPoints);
       if (old) await disableClients(old);
       const client = {
         name: texts.actionOn(name, binName(point, bin)),
@@ -77,7 +80,7 @@ const retire = (device, name) =>
   confirmRetire(name, device.sensor ? sensorsTexts.aboutRetiring : texts.retireDevice, async () => {
     await requestWithRetry('POST', `/v1/devices/${device.deviceId}/retire`);
     await disableClients(device);
-    await reload(devicesOf(device.pointId), points());
+    await reload(devicesOf(device.pointId), editedPoints);
   });
 
 /** @typedef {{bin: Bin, device?: Device}} BinRow */
@@ -113,7 +116,7 @@ function binButtons(point, { bin, device }) {
       ? nothing
       : rowButton(device ? texts.replaceDevice : texts.registerDevice, name, () => registerForm(point, bin, device)),
     rowButton(sensor ? sensorsTexts.editSensor : sensorsTexts.connectSensor, name, () =>
-      connectSensor([binChoice(point, bin)], sensor),
+      connectSensor(sensor, binChoice(point, bin)),
     ),
     device ? rowButton(texts.retire, name, () => retire(device, name)) : nothing,
   ];
@@ -143,9 +146,12 @@ function pointDetails(point) {
 const countDevices = point => point.bins.filter(bin => bin.hasDevice).length;
 
 export function devicesSection() {
-  const source = points();
-  const opened = source.value?.find(point => point.pointId === urlState().id);
-  if (opened) return pointDetails(opened);
+  const { id } = urlState();
+  if (id) {
+    const { value } = pointOf(id);
+    return value ? pointDetails(value) : loadingOrError(pointOf(id));
+  }
+  const source = listedPoints(cursorQuery());
   return html`${introduction(
     texts.aboutDevices,
     html`<a class="button" href=${viewLink({ view: 'points', id: 'new' }, {})}>${icon('plus')}${texts.steps.point}</a>`,
@@ -153,22 +159,17 @@ export function devicesSection() {
   ${dataTable({
     label: texts.sections.devices,
     source,
-    rows: /** @type {Point[] | null} */ (source.value),
+    rows: source.value?.items,
+    pager: cursorPager(source.value),
     key: point => point.pointId,
     href: point => linkTo('devices', point.pointId),
     sort: 'name',
-    search: { label: texts.findPoint, text: point => `${point.name} ${point.secondName ?? ''}` },
+    search: { label: texts.findPoint },
     empty: { icon: 'again', text: texts.noPoints },
     columns: [
       nameColumn(),
-      {
-        name: 'bins',
-        label: texts.bins,
-        isNumber: true,
-        sortBy: point => point.bins.length,
-        cell: point => point.bins.length,
-      },
-      { name: 'devices', label: texts.withDevice, isNumber: true, sortBy: countDevices, cell: countDevices },
+      { label: texts.bins, isNumber: true, cell: point => point.bins.length },
+      { label: texts.withDevice, isNumber: true, cell: countDevices },
     ],
   })}`;
 }

@@ -80,6 +80,8 @@ export default {
   },
   emptiesBins: material => `Empties bins: ${material}`,
   collectsNothing: 'Select what the crew collects: bulky items, appliances or at least one material.',
+
+  offRoad: 'Off the road',
   shiftStates: { not_started: 'Not started today', started: 'On shift', ended: 'Finished for today' },
   retireCrew: 'Its stops go to other crews, and it cannot start another shift. This cannot be undone.',
 

@@ -6,7 +6,7 @@ import { html, nothing } from '../../shared/render.js';
 import { polled } from '../../shared/polling.js';
 import { localDate, formatLongDay, formatMoney, commonTexts, startOfDay } from '../../shared/i18n.js';
 import { dataTable } from '../../shared/table/table.js';
-import { KINDS } from '../kinds.js';
+import { editedPoints } from '../points.js';
 import { actionsColumn, inCityCurrency, introduction, rowButton } from './parts.js';
 import { reload } from './sources.js';
 import { texts } from './texts.js';
@@ -57,7 +57,7 @@ const priceForm = (material, price) =>
             validFrom: new Date(startOfDay(from)).toISOString(),
           })
         : requestWithRetry('PUT', `/v1/material-prices/${material}`, amounts));
-      await reload(prices(), KINDS.points.list());
+      await reload(prices(), editedPoints);
     },
   });
 

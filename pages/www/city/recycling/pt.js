@@ -82,6 +82,8 @@ export default {
   },
   emptiesBins: material => `Esvazia contentores: ${material}`,
   collectsNothing: 'Selecione o que a equipa recolhe: volumosos, eletrodomésticos ou pelo menos um material.',
+
+  offRoad: 'Fora de serviço',
   shiftStates: { not_started: 'Turno por iniciar', started: 'Em serviço', ended: 'Turno terminado' },
   retireCrew: 'As paragens passam para outras equipas e esta não pode iniciar mais turnos. É irreversível.',
 

@@ -74,6 +74,8 @@ export default {
   skills: { bulky: '上门收大件', appliance: '有回收家电的资质', two_persons: '有两人搬运' },
   emptiesBins: (/** @type {string} */ material) => `清运回收箱：${material}`,
   collectsNothing: '请选择清运队收什么：大件、家电或至少一种材料。',
+
+  offRoad: '暂停出车',
   shiftStates: { not_started: '今天未上班', started: '在班', ended: '今天已下班' },
   retireCrew: '未完成的站点会改派给其他清运队，该队不能再上班。停用后不能恢复。',
 

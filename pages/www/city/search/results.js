@@ -9,18 +9,10 @@ import { loadStyles } from '../../shared/styles.js';
 import { viewLink } from '../../shared/url-state.js';
 import { itemsOf, pickupChip, windowText } from '../collections/pickup-parts.js';
 import { timeText } from '../figures.js';
-import {
-  allCouriers,
-  allPoints,
-  facilities,
-  organisations,
-  recordLink,
-  residentLink,
-  storeNameOf,
-  stores,
-} from '../lists.js';
+import { allCouriers, facilities, organisations, recordLink, residentLink, storeNameOf, stores } from '../lists.js';
 import { foundOrders, numberIn } from '../orders/find.js';
 import { itemCount, numberOf, orderChip } from '../orders/state.js';
+import { pointPage } from '../points.js';
 import { courierChip, pointChip, storeChip } from '../records/states.js';
 import { foundResidents, looksLikeEmail, looksLikePhone } from '../residents/find.js';
 import { settledText } from '../settled.js';
@@ -153,6 +145,21 @@ const pickupGroup = text => ({
   })),
 });
 
+/**
+ * @param {string} text
+ * @returns {Group}
+ */
+function pointGroup(text) {
+  const source = pointPage(`order=name&q=${encodeURIComponent(text.slice(0, 100))}&${pageQuery(MAX_RECORDS)}`);
+  const results = (source.value?.items ?? []).map(point => ({
+    href: recordLink('points', point.pointId),
+    icon: 'again',
+    title: nameOf(point),
+    chip: pointChip(point),
+  }));
+  return { title: texts.points, source, results };
+}
+
 /** @param {string} text */
 const groupsFor = text => [
   orderGroup(text),
@@ -176,11 +183,7 @@ const groupsFor = text => [
     href: recordLink('facilities', row.facilityId),
     icon: 'key',
   })),
-  recordGroup(text, texts.points, allPoints(), row => ({
-    href: recordLink('points', row.pointId),
-    icon: 'again',
-    chip: pointChip(row),
-  })),
+  ...(looksLikePhone(text) || looksLikeEmail(text) ? [] : [pointGroup(text)]),
   recordGroup(text, texts.organisations, organisations(), row => ({
     href: recordLink(`${row.kind}s`, row.id),
     icon: 'city',

@@ -1,10 +1,12 @@
-/// Stuck recycling: alarms, held weigh-ins, and bins and pickups that no crew takes.
-import { now, requestWithRetry } from '../../shared/api.js';
+/// Stuck recycling: alarms, held weigh-ins, the crews' problems, and bins and pickups that no crew takes.
+import { requestWithRetry } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { formatMoney } from '../../shared/i18n.js';
+import { queueImport } from '../../shared/lazy.js';
 import { fetchAll } from '../../shared/lists.js';
 import { polled, cachedResource } from '../../shared/polling.js';
 import { viewLink } from '../../shared/url-state.js';
+import { materials } from '../lists.js';
 import { texts } from '../texts.js';
 import { collectionDay, issueItem, materialName, replan } from './bins.js';
 import { decide, nameIfLoaded, pollSeconds } from './item.js';
@@ -30,9 +32,6 @@ const FIRE_NUMBERS = {
   SG: '995',
 };
 const FIRE_NUMBER = FIRE_NUMBERS[city.country] ?? '112';
-
-/** An unplanned pickup counts as stuck only after this time, because another crew may still take it. */
-const UNPLANNED_GRACE_MS = 3_600_000;
 
 const alarms = polled(() => fetchAll('/v1/alarms?open=true'), pollSeconds(5, 15));
 const weighIns = polled(() => fetchAll('/v1/weigh-ins?state=held'), pollSeconds(20));
@@ -105,7 +104,7 @@ const weighInItem = weighIn => ({
 const pickupItem = ({ pickupId, why, raisedAt }) => ({
   key: pickupId,
   group: 'recycling',
-  urgency: 7,
+  urgency: 3,
   since: raisedAt,
   title: texts.pickupUnplanned,
   details: () => ({
@@ -117,12 +116,74 @@ const pickupItem = ({ pickupId, why, raisedAt }) => ({
   }),
 });
 
+/** @typedef {import('../../types.js').CollectionDay} Day */
+
+/** @param {string} code */
+function nameOfMaterial(code) {
+  const material = materials().value?.find(each => each.code === code);
+  return material && materialName(material);
+}
+
+/**
+ * @param {NonNullable<Day['problems']>[number]} report
+ * @returns {StuckItem}
+ */
+const problemItem = report => ({
+  key: report.stopId,
+  pointId: report.pointId,
+  group: 'recycling',
+  urgency: report.problem === 'hazardous' ? 2 : 5,
+  since: report.reportedAt,
+  title: texts.binProblems[report.problem],
+  details: () => ({
+    more: report.reason,
+    where: pointName(report.pointId),
+    who: report.materialCode && nameOfMaterial(report.materialCode),
+    actions: [
+      {
+        name: texts.seeReport,
+        icon: 'camera',
+        run: () =>
+          queueImport(() => import('../collections/problem.js')).then(({ showProblem }) => showProblem(report)),
+      },
+      { name: texts.seePoint, icon: 'pin', href: viewLink({ view: 'points', id: report.pointId }, {}) },
+    ],
+  }),
+});
+
+/**
+ * @param {NonNullable<Day['crewsOffRoad']>[number]} crew
+ * @returns {StuckItem}
+ */
+const offRoadItem = crew => ({
+  key: `off road ${crew.crewId}`,
+  group: 'recycling',
+  urgency: crew.loadedGrams ? 2 : 5,
+  since: crew.since,
+  title: texts.crewOffRoad,
+  details: () => ({
+    more: [crew.reason, crew.loadedGrams && texts.onBoard(Math.ceil(crew.loadedGrams / 1000))]
+      .filter(Boolean)
+      .join(' · '),
+    where: nameIfLoaded(crew),
+    actions: [
+      {
+        name: texts.openCrew,
+        icon: 'truck',
+        href: viewLink({ view: 'recycling', section: 'crews', id: crew.crewId }, {}),
+      },
+    ],
+  }),
+});
+
 function dayItems() {
   const source = collectionDay();
   const day = source.value;
   const value = day && [
     ...day.materials.flatMap(material => material.issues.map(issue => issueItem(material, issue))),
-    ...day.unplannedPickups.filter(each => now() - Date.parse(each.raisedAt) >= UNPLANNED_GRACE_MS).map(pickupItem),
+    ...day.unplannedPickups.map(pickupItem),
+    ...(day.problems ?? []).map(problemItem),
+    ...(day.crewsOffRoad ?? []).map(offRoadItem),
   ];
   return { ...source, value };
 }

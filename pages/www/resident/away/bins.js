@@ -10,7 +10,7 @@ import { allOf } from '../../shared/lists.js';
 import { loadStored } from '../offline.js';
 import { tryAction, actionState, actionError } from '../shared/action.js';
 import { routeParts, me } from '../shared/frame.js';
-import { withFullList } from '../shared/cache.js';
+import { cachedGet, withFullList } from '../shared/cache.js';
 import { locate, userPlace } from '../shared/place.js';
 import { texts as residentTexts } from '../shared/texts.js';
 import { byWalk, walkText } from '../shared/walks.js';
@@ -235,11 +235,29 @@ function othersCard(others, bin, limit) {
 }
 
 /**
+ * Returns the public points, and a building's own point if the link names it; null while that loads.
+ * @param {Point[]} listed
+ * @param {string} pointId
+ */
+function withLinked(listed, pointId) {
+  // An operator's list has all points.
+  const offered = listed.filter(each => !each.residentsOnly);
+  if (!pointId || offered.some(each => each.pointId === pointId)) return offered;
+  const path = `${POINTS}/${encodeURIComponent(pointId)}`;
+  if (!haveSettled([path])) return null;
+  /** @type {Point | undefined} */
+  const linked = cachedGet(path);
+  return linked && !linked.retiredAt ? [linked, ...offered] : offered;
+}
+
+/**
  * @param {string} pointId the point to show; empty for the nearest
  * @param {number} [limit] how many other points to list
  */
 export const binsPart = (pointId, limit) =>
-  withFullList(POINTS, (/** @type {Point[]} */ points) => {
+  withFullList(POINTS, (/** @type {Point[]} */ listed) => {
+    const points = withLinked(listed, pointId);
+    if (!points) return placeholder();
     const byName = [...points].sort((one, other) => nameOf(one).localeCompare(nameOf(other)));
     const nearestFirst = byWalk(byName, each => each.place);
     if (!nearestFirst) return placeholder();

@@ -62,6 +62,7 @@ const SHOWN_FIELDS = [
   'phone',
   'vehicle',
   'coolBox',
+  'residentsOnly',
 ];
 
 /**
@@ -115,7 +116,7 @@ const samples = ({ sampleRows }, formats) =>
                     const value = values[field];
                     return value
                       ? [
-                          `${textOf(texts.fields, field)} ${formats[field]?.(value) ?? (field === 'coolBox' ? textOf(texts.flags, value) : value)}`,
+                          `${textOf(texts.fields, field)} ${formats[field]?.(value) ?? (['coolBox', 'residentsOnly'].includes(field) ? textOf(texts.flags, value) : value)}`,
                         ]
                       : [];
                   }).join(' · ')}</small

@@ -4,6 +4,7 @@ import { isRunning, openFormDialog, runAction } from '../forms.js';
 import { commonTexts, formatTime } from '../i18n.js';
 import { binsSummary } from '../materials.js';
 import { inLanguage, nameOf } from '../names.js';
+import { photosOf } from '../photo.js';
 import { html, icon, nothing, showToast } from '../render.js';
 import { inOneLanguage } from './address.js';
 import { gramsIn, pickupFields, pickupReport, readItemChoices, reasonField, weightField } from './fields.js';
@@ -93,8 +94,8 @@ const finishedRow = (stop, reload) =>
       ><b>${stopName(stop)}</b
       ><small
         >${formatTime(stop.finishedAt ?? stop.plannedAt)} · ${texts.outcomes[stop.outcome ?? 'collected']} ·
-        ${loadedText(stop)}</small
-      ></span
+        ${loadedText(stop)}${stop.reason ? ` · ${stop.reason}` : ''}</small
+      >${stop.photoIds?.length ? html`<span class="row wrap photos">${photosOf(stop.photoIds, texts.crewsPhoto)}</span>` : nothing}</span
     >${
       hasRole('operator') || Date.parse(stop.correctableUntil ?? '') > now()
         ? html`<button

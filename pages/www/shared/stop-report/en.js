@@ -3,6 +3,8 @@
 /** @type {typeof import('./zh.js').default} */
 export default {
   outcome: 'Outcome',
+
+  crewsPhoto: 'The crew’s photo',
   outcomes: {
     collected: 'All collected',
     partly: 'Partly collected',

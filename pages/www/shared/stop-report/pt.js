@@ -5,6 +5,8 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   outcome: 'Resultado',
+
+  crewsPhoto: 'Fotografia da equipa',
   outcomes: {
     collected: 'Tudo recolhido',
     partly: 'Recolhido em parte',

@@ -1,6 +1,8 @@
 /// Chinese texts. en.js has the same keys.
 export default {
   outcome: '结果',
+
+  crewsPhoto: '清运队拍的照片',
   outcomes: { collected: '收取完成', partly: '部分收取', refused: '未收取', no_access: '无法进入' },
   weight: '重量（公斤）',
   collectedOf: (/** @type {string | number} */ name, /** @type {string | number} */ booked) =>

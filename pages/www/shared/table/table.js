@@ -60,7 +60,7 @@ await loadStyles(new URL('table.css', import.meta.url));
  *   empty?: {icon: string, text: string, hint?: unknown},
  *   isPlain?: boolean,
  * }} Table `rows` is null while it loads. `sort` is a column's name, with a leading `-` for descending. With `pager`,
- *   `rows` is one page from the server. A plain table shows all its rows and ignores the URL
+ *   `rows` is one page from the server, in its order. A plain table shows all its rows and ignores the URL
  */
 
 export const PAGE_ROWS = 50;
@@ -147,7 +147,7 @@ export function listedRows(table) {
   const rows = matchingRows(table, state).filter(chosenView(table.views ?? [], state)?.test ?? (() => true));
   const sort = state.sort ?? table.sort ?? '';
   const sortBy = table.columns.find(column => column.name === sort.replace(/^-/, ''))?.sortBy;
-  if (!sortBy) return rows;
+  if (!sortBy || table.pager) return rows;
   const direction = sort.startsWith('-') ? -1 : 1;
   return rows
     .map(row => ({ row, value: sortBy(row) }))

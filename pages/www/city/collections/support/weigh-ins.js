@@ -12,7 +12,7 @@ import { texts as reportTexts } from '../../../shared/stop-report/texts.js';
 import { dataTable, stateChip, cursorPager, cursorQuery } from '../../../shared/table/table.js';
 import { weight } from '../../../shared/weights.js';
 import { timeText, chosenDay, dayField } from '../../figures.js';
-import { allPoints } from '../../lists.js';
+import { dayPoints } from '../../points.js';
 import { settledText } from '../../settled.js';
 import { texts } from './texts.js';
 
@@ -42,7 +42,7 @@ function weighIns() {
 
 /** @param {WeighIn} weighIn */
 function pointName({ pointId }) {
-  const point = allPoints().value?.find(each => each.pointId === pointId);
+  const point = dayPoints().value?.find(each => each.pointId === pointId);
   return point ? nameOf(point) : '';
 }
 
@@ -82,7 +82,7 @@ export const weighInsSection = () =>
         {
           name: 'point',
           label: texts.point,
-          options: (allPoints().value ?? []).map(each => [each.pointId, nameOf(each)]),
+          options: (dayPoints().value ?? []).map(each => [each.pointId, nameOf(each)]),
         },
       ],
       aside: dayField(urlState().day ? chosenDay() : ''),

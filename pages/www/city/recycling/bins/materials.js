@@ -6,7 +6,8 @@ import { FAMILIES, familyName, materialName, scheduleText } from '../../../share
 import { html, nothing } from '../../../shared/render.js';
 import { dataTable, formatCount, noValue, stateChip } from '../../../shared/table/table.js';
 import { navigate, urlState } from '../../../shared/url-state.js';
-import { allPoints, materials } from '../../lists.js';
+import { materials } from '../../lists.js';
+import { editedPoints } from '../../points.js';
 import { actionsColumn, addButton, introduction, linkTo, nameFields, rowButton } from '../parts.js';
 import { texts as recyclingTexts } from '../texts.js';
 import { scheduleField, scheduleIn } from './schedule-field.js';
@@ -86,7 +87,7 @@ function materialForm(material) {
         gramsPerLitre: Number(values.density) || undefined,
         schedule: scheduleIn(values),
       });
-      await Promise.all([materials().reload(), allPoints().reload()]);
+      await Promise.all([materials().reload(), editedPoints.reload()]);
     },
   });
 }

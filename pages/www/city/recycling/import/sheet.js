@@ -15,7 +15,7 @@ import { texts } from './texts.js';
 /** The choices that are query parameters of their own. The others travel in `answers`. */
 const PARAMETERS = ['trial', 'columns', 'decimalMark', 'encoding', 'sheet', 'rows'];
 /** These questions come first and one by one, because the rest depends on them. */
-const ASKED_FIRST = ['sheet', 'rows', 'partial', 'coordinates', 'datum', 'knownNumber', 'existing'];
+const ASKED_FIRST = ['residentsOnly', 'sheet', 'rows', 'partial', 'coordinates', 'datum', 'knownNumber', 'existing'];
 
 /** @type {Partial<Record<Kind, ImportSheet<Result>>>} */
 const sheets = {};
@@ -42,6 +42,8 @@ const listOf = (kind, reload) => ({
     return requestJson('POST', `/v1/recycling-imports/${kind}?${query}`, upload);
   },
   texts,
+  answerText: ({ parameter, options }, value) =>
+    parameter === 'residentsOnly' ? options.find(option => option.value === value)?.label : undefined,
   isAskedFirst: ({ parameter }) => ASKED_FIRST.includes(parameter),
   columns: texts.columns[kind],
   changes,

@@ -6,7 +6,7 @@ import { binName } from '../../../shared/materials.js';
 import { nameOf } from '../../../shared/names.js';
 import { html } from '../../../shared/render.js';
 import { UserError } from '../../../shared/i18n.js';
-import { KINDS } from '../../kinds.js';
+import { editedPoints, pointChoice } from '../../points.js';
 import { devicesOf, disableClients, isIn } from '../bin-devices.js';
 import { linkTo } from '../parts.js';
 import { reload } from '../sources.js';
@@ -36,19 +36,20 @@ const millimetres = text => (text ? Number(text) : undefined);
 
 /**
  * @param {Network[]} choices
- * @param {Choice[]} bins
+ * @param {Pick<Awaited<ReturnType<typeof pointChoice>>, 'options' | 'find'>} bins
  * @param {Partial<NonNullable<import('../../../types.js').RecyclingDevice['sensor']>>} initial
  */
 function connectForm(choices, bins, initial) {
   const key = newIdempotencyKey();
+  // Among several bins none is preselected, so that a sensor cannot land in the first one by mistake.
+  if (bins.find || bins.options.length > 1) bins.options.unshift(['', '']);
   openFormDialog({
     title: texts.connectSensor,
     text: () => html`<p>${texts.aboutConnecting}</p>`,
     button: texts.connect,
     successText: texts.connected,
     fields: [
-      // Among several bins none is preselected, so that a sensor cannot land in the first one by mistake.
-      { name: 'bin', label: texts.bin, kind: 'choice', options: bins.length > 1 ? [['', ''], ...bins] : bins },
+      { name: 'bin', label: texts.bin, kind: 'choice', options: bins.options, find: bins.find },
       {
         name: 'networkId',
         label: texts.network,
@@ -95,7 +96,7 @@ function connectForm(choices, bins, initial) {
       await requestWithRetry('POST', path, { ...target, sensor }, { key });
       const replaced = before.find(device => isIn(device, target) && !device.sensor);
       if (replaced) await disableClients(replaced);
-      await reload(devicesOf(pointId), KINDS.points.list(), networks(), networkOf(networkId));
+      await reload(devicesOf(pointId), editedPoints, networks(), networkOf(networkId));
     },
   });
 }
@@ -113,14 +114,18 @@ const missing = (text, section) =>
     run: async () => navigate(linkTo(section)),
   });
 
+/** @param {Point} point */
+const freeBins = point => point.bins.filter(bin => !bin.hasDevice).map(bin => binChoice(point, bin));
+
 /**
- * @param {Choice[]} bins
  * @param {Parameters<typeof connectForm>[2]} [initial]
+ * @param {Choice} [bin] default: the user chooses among the bins without a device
  */
-export const connectSensor = (bins, initial = {}) =>
+export const connectSensor = (initial = {}, bin = undefined) =>
   runAction('read', async () => {
     const choices = (await requestJson('GET', '/v1/sensor-networks')).items;
+    const bins = bin ? { options: [bin], find: undefined } : await pointChoice(freeBins);
     if (!choices.length) missing(texts.networkFirst, 'sensors');
-    else if (!bins.length) missing(texts.binFirst, 'devices');
+    else if (!bins.options.length && !bins.find) missing(texts.binFirst, 'devices');
     else connectForm(choices, bins, initial);
   });

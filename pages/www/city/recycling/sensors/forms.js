@@ -5,7 +5,7 @@ import { copyableText } from '../../../shared/copy.js';
 import { openFormDialog } from '../../../shared/forms.js';
 import { html } from '../../../shared/render.js';
 import { UserError, commonTexts } from '../../../shared/i18n.js';
-import { KINDS } from '../../kinds.js';
+import { editedPoints } from '../../points.js';
 import { linkTo } from '../parts.js';
 import { reload } from '../sources.js';
 import { texts as recyclingTexts } from '../texts.js';
@@ -127,7 +127,7 @@ export const removeForm = ({ networkId, name, sensorCount }) =>
     successText: texts.removed,
     run: async () => {
       await requestWithRetry('DELETE', `/v1/sensor-networks/${networkId}`);
-      await reload(networks(), KINDS.points.list());
+      await reload(networks(), editedPoints);
       navigate(linkTo('sensors'));
     },
   });

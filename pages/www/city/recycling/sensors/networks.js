@@ -5,11 +5,11 @@ import { copyableText } from '../../../shared/copy.js';
 import { html, icon, nothing } from '../../../shared/render.js';
 import { formatTime, localDate, formatLongDay } from '../../../shared/i18n.js';
 import { dataTable } from '../../../shared/table/table.js';
-import { KINDS } from '../../kinds.js';
+
 import { loadingOrError } from '../../parts.js';
 import { addButton, detailHeading, editLatest, introduction, linkTo, nameColumn, rowButton } from '../parts.js';
 import { texts as recyclingTexts } from '../texts.js';
-import { binChoice, connectSensor } from './connect.js';
+import { connectSensor } from './connect.js';
 import { createForm, editForm, httpSettings, removeForm, rotateForm } from './forms.js';
 import { networkOf, networks } from './sources.js';
 import { texts } from './texts.js';
@@ -52,17 +52,9 @@ function lastMessageCard({ lastMessage }) {
   </section>`;
 }
 
-const byName = new Intl.Collator(undefined, { numeric: true }).compare;
-
 /** @param {Network} network */
 function unknownDevicesCard({ networkId, unknownDevices = [] }) {
   if (!unknownDevices.length) return nothing;
-  /** @type {import('../../../types.js').RecyclingPoint[] | null} */
-  const points = KINDS.points.list().value;
-  const freeBins = () =>
-    (points ?? [])
-      .flatMap(point => point.bins.filter(bin => !bin.hasDevice).map(bin => binChoice(point, bin)))
-      .sort(([, one], [, other]) => byName(one, other));
   return html`<section class="card" aria-label=${texts.unknownDevices}>
     <h2>${texts.unknownDevices}<small>${texts.aboutUnknown}</small></h2>
     <ul class="list plans">
@@ -76,11 +68,7 @@ function unknownDevicesCard({ networkId, unknownDevices = [] }) {
                   : html`<small>${texts.measured(distanceMillimetres)}</small>`
               }</b
             >
-            ${
-              points
-                ? rowButton(texts.connect, externalId, () => connectSensor(freeBins(), { networkId, externalId }))
-                : nothing
-            }
+            ${rowButton(texts.connect, externalId, () => connectSensor({ networkId, externalId }))}
           </li>`,
       )}
     </ul>

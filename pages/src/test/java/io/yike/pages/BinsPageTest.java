@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -155,14 +154,14 @@ class BinsPageTest extends PageTest {
     }
 
     @Test
-    void aSensorsBinIsFoundAmongSeventeenHundred() {
-        api.lists(
-                "/v1/recycling-points",
-                IntStream.range(0, 425)
-                        .mapToObj(number -> point.replace("'gate'", "'p" + number + "'")
-                                .replace("Praça da Batalha", "Ecoponto " + number)
-                                .replace("'hasDevice': true", "'hasDevice': false"))
-                        .toArray(String[]::new));
+    void aSensorsBinIsFoundByTheServicesSearch() {
+        platform.handlers.put("GET /v1/recycling-points", request -> {
+            int number = request.uri().getQuery().contains("q=317") ? 317 : 1;
+            String found = point.replace("'gate'", "'p" + number + "'")
+                    .replace("Praça da Batalha", "Ecoponto " + number)
+                    .replace("'hasDevice': true", "'hasDevice': false");
+            return json("{'items': [" + found + "], 'nextCursor': 'more'}");
+        });
         String network = """
                 {'networkId': 'lora', 'name': 'LoRa', 'preset': 'chirpstack',
                  'mapping': {'deviceId': '/id', 'fillPercent': '/fill'},
@@ -175,7 +174,7 @@ class BinsPageTest extends PageTest {
 
         press(page, "Connect: a1");
         assertThat(select(page, "bin")).hasValue("");
-        page.locator("dialog [type=search]").fill("317 green");
+        page.locator("dialog [type=search]").fill("317");
         look(page, "connect-en");
         press(page, "Ecoponto 317: Green glass 2");
         save(page);
@@ -273,6 +272,19 @@ class BinsPageTest extends PageTest {
                 .containsText(String.valueOf(today.minusDays(2).getDayOfMonth()));
         assertThat(page.locator("tbody tr")).not().containsText("No schedule");
         look(page, "points-en");
+    }
+
+    @Test
+    void aBuildingsOwnPointIsShownOnlyByItsLink() {
+        api.lists("/v1/recycling-points", point);
+        api.stub(
+                "GET /v1/recycling-points/yard",
+                point.replace("'gate'", "'yard', 'residentsOnly': true").replace("Praça da Batalha", "Pátio"));
+        platform.party = "resident:1";
+        api.offers("{'points': true, 'dropOffs': true}");
+
+        assertThat(open("/resident/away/#/point/yard", 390, "en-GB").locator(".mapcard h2"))
+                .hasText("Pátio");
     }
 
     @Test

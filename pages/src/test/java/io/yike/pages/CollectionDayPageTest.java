@@ -4,11 +4,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,11 @@ class CollectionDayPageTest extends PageTest {
             }
         }
         api.lists("/v1/recycling-points", points.toArray(String[]::new));
+        api.lists(
+                "/v1/collection-day/points",
+                points.stream()
+                        .map(point -> point.replaceFirst("(?s)'hours'.*", "'materialCodes': ['glass']}"))
+                        .toArray(String[]::new));
         api.lists("/v1/collection-day/bins", due.toArray(String[]::new));
         api.stub("GET /v1/collection-day", """
                 {'points': 579, 'emptiedGrams': 29000000, 'unplannedPickups': [], 'materials': [
@@ -127,6 +134,45 @@ class CollectionDayPageTest extends PageTest {
         page.getByText("Trust the sensor again").click();
 
         assertThat(page.getByText("The sensor counts again")).isVisible();
+    }
+
+    @Test
+    void needsAttentionShowsAPickupAtOnceAndWhatTheCrewsReported() {
+        api.stub("GET /v1/collection-day", """
+                {'materials': [], 'unplannedPickups': [{'pickupId': 'k', 'why': 'no_time_left', 'raisedAt': '%1$s'}],
+                 'crewsOffRoad': [{'crewId': 'c1', 'name': 'Glass 1', 'reason': 'Flat tyre', 'since': '%1$s',
+                                   'loadedGrams': 687000}],
+                 'problems': [{'stopId': 's', 'pointId': 'p1', 'crewId': 'c1', 'problem': 'damaged',
+                               'reason': 'The lid is off', 'photoIds': [], 'reportedAt': '%1$s'}]}""".formatted(Instant.now()));
+        api.stub("POST /v1/stops/s/close-problem", "{}");
+        Page page = open("stuck&kind=recycling", "en-GB");
+
+        assertThat(page.locator(".stuck > li"))
+                .containsText(new String[] {"687 kg on board", "A pickup has no crew", "A bin is damaged"});
+        page.getByText("See the report").click();
+        assertThat(page.locator("dialog")).containsText("The lid is off");
+        page.getByText("Mark as dealt with").click();
+
+        assertThat(page.locator("dialog")).hasCount(0);
+        api.received("POST /v1/stops/s/close-problem");
+    }
+
+    @Test
+    void theServiceSearchesAndSortsTheListOfPoints() {
+        List<String> queries = new CopyOnWriteArrayList<>();
+        platform.handlers.put("GET /v1/recycling-points", request -> {
+            queries.add(request.uri().getQuery());
+            return FakeRecycling.json("{'items': [" + FakeRecycling.point() + "], 'nextCursor': 'more'}");
+        });
+        Page page = open("points&sort=-fill&show=full", "en-GB");
+
+        page.locator("main [type=search]").fill("Praha");
+        page.waitForCondition(() -> queries.stream()
+                .anyMatch(query -> query.startsWith("q=Praha&order=fullest&reversed=false&level=nearly_full")));
+        page.locator(".pager button").last().click();
+
+        page.waitForCondition(() -> queries.getLast().endsWith("cursor=more"));
+        assertThat(page.locator("tbody tr")).hasCount(1);
     }
 
     private Page open(String view, String language) {

@@ -28,6 +28,7 @@ final class FakeRecycling {
                 "pickup-items",
                 "pickup-slots",
                 "recycling-points",
+                "collection-day/points",
                 "material-prices",
                 "pickups",
                 "memberships",

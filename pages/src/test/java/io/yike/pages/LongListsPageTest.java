@@ -218,7 +218,8 @@ class LongListsPageTest extends PageTest {
     @Test
     void anOperatorFindsAnOldWeighInAndANewWish() {
         platform.party = "operator:1";
-        api.lists("/v1/recycling-points", FakeRecycling.point());
+        api.lists("/v1/collection-day/points", """
+                {'pointId': 'gate', 'name': 'North gate', 'place': {'lat': 31.23, 'lng': 121.47}, 'materialCodes': []}""");
         String weighIn = "{'weighInId': '%s', 'pointId': '%s', 'material': 'paper', 'weightGrams': %s}";
         serve(
                 platform,

@@ -153,6 +153,7 @@ class RecyclingSetupPageTest extends PageTest {
     @Test
     void replacingADeviceDisablesItsClientAndShowsTheNewCredentialsOnce() {
         recycling.lists("/v1/recycling-points", FakeRecycling.point());
+        recycling.stub("GET /v1/recycling-points/gate", FakeRecycling.point());
         recycling.lists(
                 "/v1/recycling-points/gate/devices",
                 "{'deviceId': 'old', 'pointId': 'gate', 'material': 'glass', 'registeredAt': '2026-12-01T08:00:00Z'}");

@@ -30,6 +30,7 @@ class SensorNetworksPageTest extends PageTest {
         platform.party = "operator:1";
         recycling = new FakeRecycling(platform);
         recycling.lists("/v1/recycling-points", FakeRecycling.point());
+        recycling.stub("GET /v1/recycling-points/gate", FakeRecycling.point());
         recycling.lists("/v1/sensor-networks");
         recycling.lists(DEVICES);
         recycling.stub("GET " + PATH, NETWORK);
@@ -97,7 +98,7 @@ class SensorNetworksPageTest extends PageTest {
     @Test
     void aBinShowsItsSensorWhoseDistancesCanBeChanged() {
         recycling.lists("/v1/sensor-networks", NETWORK);
-        recycling.lists("/v1/recycling-points", """
+        recycling.stub("GET /v1/recycling-points/gate", """
                 {'pointId': 'gate', 'name': '北门回收点', 'place': {'lat': 31.23, 'lng': 121.47}, 'hours': [],
                  'bins': [{'material': 'paper', 'state': 'unknown', 'hasDevice': false, 'opensByCode': false},
                              {'material': 'glass', 'state': 'known', 'fillPercent': 56.4, 'hasDevice': true,

@@ -1,18 +1,18 @@
 /// Unmet demand by place, reason and week, and what would help.
-import { now } from '../shared/api.js';
-import { navigate, viewLink, urlState } from '../shared/url-state.js';
-import { toCsv, download } from '../shared/csv.js';
-import { html, icon, live, nothing } from '../shared/render.js';
-import { polledByKey } from '../shared/polling.js';
-import { map } from '../shared/map/map.js';
-import { localDate, formatDay } from '../shared/i18n.js';
-import { pagesOf } from '../shared/lists.js';
-import { stores } from './lists.js';
-import { nameByStore } from './place-names.js';
-import { freshnessNote, memoized } from './parts.js';
+import { now } from '../../shared/api.js';
+import { navigate, viewLink, urlState } from '../../shared/url-state.js';
+import { toCsv, download } from '../../shared/csv.js';
+import { html, icon, live, nothing } from '../../shared/render.js';
+import { polledByKey } from '../../shared/polling.js';
+import { map } from '../../shared/map/map.js';
+import { localDate, formatDay } from '../../shared/i18n.js';
+import { pagesOf } from '../../shared/lists.js';
+import { stores } from '../lists.js';
+import { nameByStore } from '../place-names.js';
+import { freshnessNote, memoized } from '../parts.js';
 import { texts } from './texts.js';
 
-/** @typedef {import('../types.js').UnmetDemand} UnmetDemand */
+/** @typedef {import('../../types.js').UnmetDemand} UnmetDemand */
 /**
  * @typedef {{
  *   at: string,
@@ -74,7 +74,7 @@ function pointOf(place) {
 }
 
 const namesBy = memoized(
-  (/** @type {(point: import('../shared/map/map.js').Point) => string} */ near) => (/** @type {string} */ place) =>
+  (/** @type {(point: import('../../shared/map/map.js').Point) => string} */ near) => (/** @type {string} */ place) =>
     place === PICKUP_PLACE ? texts.fetchedThemselves : near(pointOf(place)) || place,
 );
 

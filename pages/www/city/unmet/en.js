@@ -1,0 +1,35 @@
+/// English texts. The keys match those of zh.js.
+
+/** @type {typeof import('./zh.js').default} */
+export default {
+  nobodyCould: 'orders could not be fulfilled',
+  weeks: 'Weeks',
+  weekFrom: day => `Week of ${day}`,
+  everyReason: 'All reasons',
+  unmet: {
+    out_of_reach: { what: 'No store nearby', helps: 'Open a store' },
+    store_closed: { what: 'Closed', helps: 'Longer hours' },
+    store_busy: { what: 'Too busy', helps: 'More staff' },
+    licence_missing: { what: 'No licence', helps: 'Get licences' },
+    capability_missing: { what: 'Not offered', helps: 'More services' },
+    item_not_carried: { what: 'Not carried', helps: 'Wider range' },
+    item_sold_out: { what: 'Sold out', helps: 'More stock' },
+    price_higher: { what: 'Store price is higher', helps: 'Review prices' },
+    promise_unreachable: { what: 'Too slow', helps: 'More couriers' },
+    window_unreachable: { what: 'Time slot unavailable', helps: 'More couriers' },
+    stores_declined: { what: 'Stores declined', helps: 'Ask the stores' },
+    routing_timeout: { what: 'No store answered', helps: 'Ask the stores' },
+    store_unknown: { what: 'No such store', helps: 'Look at the stores' },
+    outside_delivery_hours: { what: 'Outside delivery hours', helps: 'Longer delivery hours' },
+    no_courier: { what: 'No courier', helps: 'More couriers' },
+  },
+  fetchedThemselves: 'Store pickup',
+  time: 'Time',
+  week: 'Week',
+  pieces: 'Items',
+  where: 'Where',
+  when: 'When',
+  unmetMap: 'Where orders failed; the list beside it says the same',
+  allServed: 'No unmet demand',
+  allServedMeans: 'Orders that could not be fulfilled appear here.',
+};
