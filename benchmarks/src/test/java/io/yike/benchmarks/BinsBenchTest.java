@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,7 +33,7 @@ class BinsBenchTest {
     private double overflowOf(String rule) {
         Matcher row = Pattern.compile(rule + " +[0-9.]+ +([0-9,]+)").matcher(out.toString());
         assertThat(row.find()).as("%s", out).isTrue();
-        return Double.parseDouble(row.group(1).replace(",", ""));
+        return Double.parseDouble(Objects.requireNonNull(row.group(1)).replace(",", ""));
     }
 
     /// The container gains 5 % every two hours for a hundred days, so it fills in 40 hours.
