@@ -114,6 +114,8 @@ class CrewReportsIT extends WithBins {
         ok(city.operator().post(stop + "/close-problem"));
         ok(city.operator().post(stop + "/close-problem"));
         assertThat(problems(point)).isEmpty();
+        String unknown = "/v1/stops/" + UUID.randomUUID() + "/close-problem";
+        assertThat(city.operator().post(unknown).status()).isEqualTo(404);
     }
 
     @Test
