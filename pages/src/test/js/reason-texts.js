@@ -71,7 +71,7 @@ export const TABLES = {
   CollectionIssueReason: ['city.binIssues'],
   UnmetReason: [
     CONSOLE,
-    'city.unmet',
+    'city/unmet.unmet',
     'resident.reasons',
     'store.counter.reasons -stores_declined -routing_timeout -store_unknown',
   ],
