@@ -142,13 +142,16 @@ class CollectionDayPageTest extends PageTest {
                 {'materials': [], 'unplannedPickups': [{'pickupId': 'k', 'why': 'no_time_left', 'raisedAt': '%1$s'}],
                  'crewsOffRoad': [{'crewId': 'c1', 'name': 'Glass 1', 'reason': 'Flat tyre', 'since': '%1$s',
                                    'loadedGrams': 687000}],
-                 'problems': [{'stopId': 's', 'pointId': 'p1', 'crewId': 'c1', 'problem': 'damaged',
+                 'problems': [{'stopId': 's', 'pointId': 'p1', 'crewId': 'c1', 'problem': 'damaged', 'materialCode': 'glass',
                                'reason': 'The lid is off', 'photoIds': [], 'reportedAt': '%1$s'}]}""".formatted(Instant.now()));
         api.stub("POST /v1/stops/s/close-problem", "{}");
+        api.lists("/v1/materials", "{'code': 'glass', 'material': 'glass', 'gramsPerLitre': 300, 'bins': 1}");
         Page page = open("stuck&kind=recycling", "en-GB");
 
         assertThat(page.locator(".stuck > li"))
                 .containsText(new String[] {"687 kg on board", "A pickup has no crew", "A bin is damaged"});
+        assertThat(page.locator(".stuck > li .where").last()).containsText("Glass");
+        screenshot(page, "collection-problems");
         page.getByText("See the report").click();
         assertThat(page.locator("dialog")).containsText("The lid is off");
         page.getByText("Mark as dealt with").click();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -65,6 +66,25 @@ class CrewPageTest extends PageTest {
         page.keyboard().press("Enter");
         assertThat(api.received("POST /v1/stops/one/corrections"))
                 .isEqualTo(json("{'outcome': 'collected', 'weightGrams': 58000, 'reason': 'Entered by mistake'}"));
+    }
+
+    @Test
+    void keepsTheKindOfProblemWhenADetailIsTyped() {
+        route(stop("arrived", BIN), "");
+        api.stub("POST /v1/photos", "{'photoId': 'photo'}");
+        api.stub(FINISH, "{}");
+        Page page = openApp();
+
+        press(page, "Report a problem");
+        page.getByText("Nothing collected").click();
+        page.getByText("Hazardous material").click();
+        page.getByLabel("Other reason or details").fill("gas bottles");
+        page.locator("[type=file]").setInputFiles(new FilePayload("bin.png", "image/png", page.screenshot()));
+        screenshot(page, "crew-problem");
+        page.locator("button.go.end").click();
+
+        assertThat(api.received(FINISH).toString())
+                .contains("\"problem\":\"hazardous\"", "Hazardous material: gas bottles");
     }
 
     private record Change(String kind, String fields, String shown) {}
