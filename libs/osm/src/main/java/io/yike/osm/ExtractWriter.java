@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 ///     ExtractWriter.grid(41.15, -8.61, 21, 150).write(folder.resolve("city.osm.pbf"));
 public final class ExtractWriter {
 
-    private static final double METRES_PER_DEGREE = 111_195;
-
     private final Map<Position, Long> nodes = new LinkedHashMap<>();
     private final Map<String, Long> strings = new LinkedHashMap<>(Map.of("", 0L));
     private final ProtobufWriter ways = new ProtobufWriter();
@@ -36,7 +34,7 @@ public final class ExtractWriter {
     /// A square grid centred on a point: "Street 1" to "Street n" run from west to east, and "Avenue 1" to
     /// "Avenue n" from south to north. Every fifth is a primary road, starting with the first.
     public static ExtractWriter grid(double latitude, double longitude, int streetsEachWay, double metresApart) {
-        double north = metresApart / METRES_PER_DEGREE;
+        double north = metresApart / Earth.METRES_PER_DEGREE;
         double east = north / Math.cos(Math.toRadians(latitude));
         double middle = (streetsEachWay - 1) / 2.0;
         ExtractWriter writer = new ExtractWriter();

@@ -7,7 +7,6 @@ import java.util.Arrays;
 /// its end throws an [IndexOutOfBoundsException].
 ///
 /// The library osmpbf reads the same data, but loading its classes makes a district's first read a quarter slower.
-
 final class ProtobufReader {
 
     private final byte[] bytes;
