@@ -55,6 +55,7 @@ class BenchmarksTest {
                 "roads",
                 "routes",
                 "collection",
+                "bins",
                 "sites",
                 "gaps",
                 "addresses",
@@ -83,8 +84,8 @@ class BenchmarksTest {
         assertThat(errors.toString())
                 .startsWith(
                         "yike bench: unknown name 'rankin' (there are: ranking stores assortment mdrp couriers roads routes"
-                                + " collection sites gaps addresses availability ingestion orders backlog district peak wide restart clone"
-                                + " pauses import quiet-day first-screen help)");
+                                + " collection bins sites gaps addresses availability ingestion orders backlog district peak wide restart"
+                                + " clone pauses import quiet-day first-screen help)");
     }
 
     @ParameterizedTest
@@ -151,14 +152,14 @@ class BenchmarksTest {
         assertThat(errors.toString().lines()).hasSize(1).allMatch(error -> error.startsWith("yike bench"));
     }
 
-    /// `routes` and `sites` read instances from files, so their own tests start them on small ones.
+    /// `routes`, `bins` and `sites` read instances from files, so their own tests start them on small ones.
     @Test
     void theDrillOfBenchmarksStartsEveryOne() throws IOException {
         String steps = Files.readString(Path.of("../.ci/steps"));
 
         assertThat(Benchmarks.commandLine().getSubcommands().keySet())
                 .filteredOn(name -> !steps.contains("./yike bench " + name))
-                .containsExactly("routes", "sites", "help");
+                .containsExactly("routes", "bins", "sites", "help");
     }
 
     private int run(String... arguments) {
