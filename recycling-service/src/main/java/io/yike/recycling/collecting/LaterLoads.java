@@ -32,11 +32,13 @@ class LaterLoads {
     }
 
     /// Replaces all later jobs, except those of these crews.
-    void replace(List<LaterJob> jobs, Set<UUID> keptCrewIds) {
+    ///
+    /// @param plannedJobIds all jobs that the plan considered, which those crews lose too
+    void replace(List<LaterJob> jobs, Set<UUID> keptCrewIds, List<UUID> plannedJobIds) {
         ManyRows.expect(jdbc, jobs.size());
         jdbc.sql("DELETE FROM later_job WHERE crew_id <> ALL (:kept) OR job_id IN (SELECT unnest(:jobIds::uuid[]))")
                 .param("kept", keptCrewIds.toArray(UUID[]::new))
-                .param("jobIds", jobs.stream().map(LaterJob::jobId).toArray(UUID[]::new))
+                .param("jobIds", plannedJobIds.toArray(UUID[]::new))
                 .update();
         if (jobs.isEmpty()) {
             return;

@@ -105,10 +105,13 @@ class PlanRegion {
     /// @param otherCrewIds the crews of the other regions, whose routes stay
     /// @param leftOut jobs of no region, whose reasons are saved with this one
     record Region(
-            Set<UUID> crewIds,
-            Set<UUID> otherCrewIds,
-            Map<UUID, Coordinate> placeByJobId,
-            List<UnplannedJob> leftOut) {}
+            Set<UUID> crewIds, Set<UUID> otherCrewIds, Map<UUID, Coordinate> placeByJobId, List<UnplannedJob> leftOut) {
+
+        /// Whether the job has come here from a later load of another region.
+        boolean takesOver(LaterLoads.LaterJob job) {
+            return placeByJobId.containsKey(job.jobId()) && otherCrewIds.contains(job.crewId());
+        }
+    }
 
     /// How to plan.
     ///

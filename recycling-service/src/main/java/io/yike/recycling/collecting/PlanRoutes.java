@@ -37,6 +37,7 @@ public class PlanRoutes {
     private final BuildRoutingProblem buildProblem;
     private final PlanRegion planRegion;
     private final Jobs jobs;
+    private final LaterLoads laterLoads;
     private final RecyclingSettings settings;
 
     PlanRoutes(
@@ -44,11 +45,13 @@ public class PlanRoutes {
             BuildRoutingProblem buildProblem,
             PlanRegion planRegion,
             Jobs jobs,
+            LaterLoads laterLoads,
             RecyclingSettings settings) {
         this.day = day;
         this.buildProblem = buildProblem;
         this.planRegion = planRegion;
         this.jobs = jobs;
+        this.laterLoads = laterLoads;
         this.settings = settings;
     }
 
@@ -82,10 +85,12 @@ public class PlanRoutes {
             return;
         }
         List<Region> all = regions();
+        List<LaterLoads.LaterJob> later = laterLoads.list();
         List<Region> needed = all.stream()
                 .filter(region ->
                         !Collections.disjoint(toPlan, region.placeByJobId().keySet())
-                                || region.leftOut().stream().anyMatch(job -> toPlan.contains(job.jobId())))
+                                || region.leftOut().stream().anyMatch(job -> toPlan.contains(job.jobId()))
+                                || later.stream().anyMatch(region::takesOver))
                 .toList();
         double searchTimes =
                 all.size() == 1 ? MAX_SEARCH_TIMES : Math.max(1, MAX_SEARCH_TIMES_OF_ALL_REGIONS / all.size());

@@ -5,6 +5,7 @@ import io.yike.recycling.collecting.BuildRoutingProblem.PlanningInput;
 import io.yike.recycling.collecting.PlanRoutes.UnplannedJob;
 import io.yike.recycling.collecting.ReadCollectionDay.CrewStatus;
 import io.yike.recycling.collecting.ReadCollectionDay.Today;
+import io.yike.recycling.collecting.domain.CollectionJob;
 import io.yike.recycling.collecting.domain.Stop;
 import io.yike.recycling.collecting.domain.Unplanned;
 import io.yike.recycling.routes.DayPlan;
@@ -65,7 +66,7 @@ class SavePlan {
         changedCrewIds.addAll(stops.dropPlannedExcept(keptStopIds, region.otherCrewIds()));
         stops.put(planned, today.now());
         List<LaterLoads.LaterJob> later = laterJobs(day, input, today);
-        laterLoads.replace(later, region.otherCrewIds());
+        laterLoads.replace(later, region.otherCrewIds(), ids(input.due(), CollectionJob::id));
         List<UnplannedJob> unplanned = new ArrayList<>();
         later.forEach(job -> unplanned.add(new UnplannedJob(job.jobId(), Unplanned.AWAITS_UNLOADING)));
         plan.unplanned()

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 ///
 /// A day that is too large is halved until each part fits. Each half gets half of each kind of vehicle, with the jobs
 /// that they already have, and as many of the other jobs as suits their shifts. The borders are drawn anew for
-/// each plan.
+/// each plan. Full bins that wait for a later load are shared out again too, because another crew may be free sooner.
 public final class Regions {
 
     private static final int MAX_JOBS_PER_PLACE = 3;
@@ -59,7 +59,7 @@ public final class Regions {
     private final List<Vehicle> vehicles;
     private final int maxPlaces;
 
-    /// Each vehicle's jobs in all of its loads, and their centre or else its position.
+    /// The jobs that stay with each vehicle, and their centre or else its position.
     private final List<List<Integer>> planned;
 
     private final List<Point> centres;
@@ -75,10 +75,17 @@ public final class Regions {
         this.vehicles = vehicles;
         this.maxPlaces = maxPlaces;
         planned = IntStream.range(0, vehicles.size())
-                .mapToObj(vehicle ->
-                        running.loadsOf(vehicle).stream().flatMap(List::stream).toList())
+                .mapToObj(vehicle -> kept(running.loadsOf(vehicle)))
                 .toList();
         centres = IntStream.range(0, vehicles.size()).mapToObj(this::centre).toList();
+    }
+
+    private List<Integer> kept(List<List<Integer>> loads) {
+        Stream<Integer> later = loads.stream().skip(1).flatMap(List::stream);
+        return Stream.concat(
+                        loads.getFirst().stream(),
+                        later.filter(job -> jobs.get(job).priority() != Priority.URGENT))
+                .toList();
     }
 
     /// Divides a day.

@@ -106,6 +106,25 @@ class RegionsTest {
     }
 
     @Test
+    void aFreeCrewTakesOverFullBinsFromAnotherCrewsLaterLoad() {
+        points(6000, 1);
+        crews(2, 1);
+        List<Integer> full = IntStream.range(0, 40).boxed().toList();
+        full.forEach(job -> jobs.set(job, new Job(job + 1, 0, 86_400, 60, 50, 50, 1, 5, Priority.URGENT)));
+        var running = new DayPlan(
+                new Plan(List.of(new Plan.Route(0, full.subList(0, 20), 0)), List.of(), 0),
+                List.of(new Plan.Route(0, full.subList(20, 40), 0), new Plan.Route(0, List.of(40), 0)));
+
+        assertThat(divide(running, 2000).regions()).allSatisfy(region -> {
+            if (region.vehicles().contains(0)) {
+                assertThat(region.jobs()).containsAll(full.subList(0, 20)).contains(40);
+            } else {
+                assertThat(region.jobs()).filteredOn(full::contains).hasSizeBetween(18, 20);
+            }
+        });
+    }
+
+    @Test
     void aPickupGoesToARegionWhoseCrewWorksInItsSlot() {
         points(6000, 1);
         crews(8, 1);
