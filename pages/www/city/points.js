@@ -73,10 +73,16 @@ export async function pointChoice(optionsOf) {
    * @returns {Promise<{nextCursor?: string}>}
    */
   async function find(text) {
-    const page = await requestJson('GET', pageOf(`${PATH}?order=name&q=${encodeURIComponent(text)}`, FOUND_CHOICES));
-    // The last word may name a bin, and the service searches only the names of points.
-    const shorter = text.trim().replace(/\s+\S+$/, '');
-    if (!page.items.length && shorter !== text.trim()) return find(shorter);
+    // The first or the last word may name a bin, and the service searches only the names of points.
+    const words = text.trim().split(/\s+/);
+    let page;
+    for (const query of words.length > 1 ? [words, words.slice(0, -1), words.slice(1)] : [words]) {
+      page = await requestJson(
+        'GET',
+        pageOf(`${PATH}?order=name&q=${encodeURIComponent(query.join(' '))}`, FOUND_CHOICES),
+      );
+      if (page.items.length) break;
+    }
     for (const point of page.items) {
       if (!points.has(point.pointId)) options.push(...optionsOf(point));
       points.set(point.pointId, point);

@@ -174,7 +174,7 @@ export default {
   },
   seeReport: '查看报告',
   crewOffRoad: '清运队暂停出车',
-  onBoard: (/** @type {number} */ kilograms) => `车上还有 ${kilograms} 千克`,
+  onBoard: (/** @type {number} */ kilograms) => `车上还有 ${kilograms} 公斤`,
   openCrew: '查看清运队',
   pickupUnplanned: '上门回收还未派单',
   binIssues: {

@@ -196,7 +196,7 @@ public class JobBins {
     /// Has the planner consider jobs again, each with an urgency.
     void reconsider(Map<UUID, Integer> urgencyByJobId) {
         jdbc.sql("""
-                UPDATE recycling_job j SET urgency = new.urgency, considered_at = NULL
+                UPDATE recycling_job j SET urgency = new.urgency, considered_at = NULL, unplanned = nullif(unplanned, 'no_time_left')
                 FROM unnest(:ids::uuid[], :urgencies::int[]) AS new (job_id, urgency) WHERE j.job_id = new.job_id
                 """)
                 .param("ids", urgencyByJobId.keySet().toArray(UUID[]::new))

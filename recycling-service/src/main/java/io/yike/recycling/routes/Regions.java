@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 ///
 /// A day that is too large is halved until each part fits. Each half gets half of each kind of vehicle, with the jobs
 /// that they already have, and as many of the other jobs as suits their shifts. The borders are drawn anew for
-/// each plan. Full bins that wait for a later load are shared out again too, because another crew may be free sooner.
+/// each plan. Planned jobs change their vehicle only through [FreeCrews].
 public final class Regions {
 
     private static final int MAX_JOBS_PER_PLACE = 3;
@@ -74,18 +74,8 @@ public final class Regions {
         this.jobs = jobs;
         this.vehicles = vehicles;
         this.maxPlaces = maxPlaces;
-        planned = IntStream.range(0, vehicles.size())
-                .mapToObj(vehicle -> kept(running.loadsOf(vehicle)))
-                .toList();
+        planned = FreeCrews.takeOver(places, jobs, vehicles, running);
         centres = IntStream.range(0, vehicles.size()).mapToObj(this::centre).toList();
-    }
-
-    private List<Integer> kept(List<List<Integer>> loads) {
-        Stream<Integer> later = loads.stream().skip(1).flatMap(List::stream);
-        return Stream.concat(
-                        loads.getFirst().stream(),
-                        later.filter(job -> jobs.get(job).priority() != Priority.URGENT))
-                .toList();
     }
 
     /// Divides a day.

@@ -9,6 +9,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RegionsTest {
 
@@ -105,10 +107,12 @@ class RegionsTest {
         assertThat(after.getLast().jobs()).containsAll(before.getLast().jobs()).contains(3000, 3001, 3002);
     }
 
-    @Test
-    void aFreeCrewTakesOverFullBinsFromAnotherCrewsLaterLoad() {
+    @ParameterizedTest
+    @CsvSource({"1000, 28800, 20", "100, 28800, 2", "1000, 3600, 0"})
+    void aFreeCrewTakesTheFullBinsOfALaterLoadThatItHasRoomAndTimeFor(int litres, int shiftEnd, int taken) {
         points(6000, 1);
-        crews(2, 1);
+        crews(1, 1);
+        vehicles.add(new Vehicle(0, 0, 0, shiftEnd, 1000, litres, 1));
         List<Integer> full = IntStream.range(0, 40).boxed().toList();
         full.forEach(job -> jobs.set(job, new Job(job + 1, 0, 86_400, 60, 50, 50, 1, 5, Priority.URGENT)));
         var running = new DayPlan(
@@ -117,9 +121,11 @@ class RegionsTest {
 
         assertThat(divide(running, 2000).regions()).allSatisfy(region -> {
             if (region.vehicles().contains(0)) {
-                assertThat(region.jobs()).containsAll(full.subList(0, 20)).contains(40);
+                assertThat(region.jobs())
+                        .containsAll(full.subList(0, 40 - taken))
+                        .contains(40);
             } else {
-                assertThat(region.jobs()).filteredOn(full::contains).hasSizeBetween(18, 20);
+                assertThat(region.jobs()).filteredOn(full::contains).hasSize(taken);
             }
         });
     }
