@@ -119,6 +119,16 @@ channels:
     messages:
       StoreOfferExtended: {$ref: '#/components/messages/StoreOfferExtended'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  StorePickupHeld:
+    address: store.pickup_held.v1
+    messages:
+      StorePickupHeld: {$ref: '#/components/messages/StorePickupHeld'}
+    bindings: {$ref: '#/components/channelBindings/events'}
+  OrderPickupMoved:
+    address: order.pickup_moved.v1
+    messages:
+      OrderPickupMoved: {$ref: '#/components/messages/OrderPickupMoved'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   StoreMoved:
     address: store.moved.v1
     messages:
@@ -955,6 +965,34 @@ operations:
     description: store-service publishes `store.moved.v1`.
     channel: {$ref: '#/channels/StoreMoved'}
     tags: [{name: store-service}]
+  orderReceivesStoreMoved:
+    action: receive
+    description: order-service lets the buyer cancel for free.
+    channel: {$ref: '#/channels/StoreMoved'}
+    tags: [{name: order-service}]
+    bindings: {$ref: '#/components/operationBindings/order'}
+  storeSendsStorePickupHeld:
+    action: send
+    description: store-service publishes `store.pickup_held.v1`.
+    channel: {$ref: '#/channels/StorePickupHeld'}
+    tags: [{name: store-service}]
+  orderReceivesStorePickupHeld:
+    action: receive
+    description: order-service shows the buyer where to collect the order.
+    channel: {$ref: '#/channels/StorePickupHeld'}
+    tags: [{name: order-service}]
+    bindings: {$ref: '#/components/operationBindings/order'}
+  orderSendsOrderPickupMoved:
+    action: send
+    description: order-service publishes `order.pickup_moved.v1`.
+    channel: {$ref: '#/channels/OrderPickupMoved'}
+    tags: [{name: order-service}]
+  webhookReceivesOrderPickupMoved:
+    action: receive
+    description: webhook-service notifies the buyer.
+    channel: {$ref: '#/channels/OrderPickupMoved'}
+    tags: [{name: webhook-service}]
+    bindings: {$ref: '#/components/operationBindings/webhook'}
   webhookReceivesStoreMoved:
     action: receive
     description: webhook-service notifies the buyer.
@@ -2715,6 +2753,32 @@ components:
               properties:
                 type: {const: store.offer_extended.v1}
                 data: {$ref: './events/store.offer_extended.v1.schema.json'}
+    StorePickupHeld:
+      name: store.pickup_held.v1
+      title: A store holds a pickup order for a later window
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: store.pickup_held.v1}
+                data: {$ref: './events/store.pickup_held.v1.schema.json'}
+    OrderPickupMoved:
+      name: order.pickup_moved.v1
+      title: A pickup order has gone to another store
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: order.pickup_moved.v1}
+                data: {$ref: './events/order.pickup_moved.v1.schema.json'}
     StoreMoved:
       name: store.moved.v1
       title: The store of a pickup order has moved

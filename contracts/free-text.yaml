@@ -227,7 +227,9 @@ kept:
       language.words_changed.v1: [wordLists.name, wordLists.words]
       order.accepted.v1: [lines.name, lines.secondName, lines.picture, lines.category]
       order.locker_choice_wanted.v1: [alternatives.facilityName, alternatives.facilitySecondName]
+      order.pickup_moved.v1: [placeName, placeSecondName]
       order.placed.v1: [substituteSkus, lines.name, lines.unlisted.name]
+      order.ready.v1: [placeName, placeSecondName]
       order.redirected.v1: [facilityName, facilitySecondName, cell]
       order.unfulfilled.v1: [nextStore.storeName, nextStore.storeSecondName]
       outlet.doubted.v1: [name]
@@ -246,6 +248,7 @@ kept:
       store.listed.v1: [name, secondName, address, secondAddress, specialDays.date, capabilities]
       store.offer_accepted.v1: [storeSecondName, storeName, lines.name, lines.secondName, lines.picture, lines.category]
       store.offer_made.v1: [storeSecondName, storeName, candidates.name, candidates.travelBasis, candidates.missing.sku]
+      store.pickup_held.v1: [storeName, storeSecondName]
       store.routing_failed.v1: [candidates.name, candidates.travelBasis, candidates.missing.sku,
         alternatives.storeName, alternatives.storeSecondName]
       wish.answered.v1: [reason]

@@ -4634,6 +4634,7 @@ components:
         ageRestricted: {type: boolean, description: 'True if the bag has goods with an age limit, such as alcohol or tobacco, and is therefore handed over only in person, after an age check. Otherwise absent.'}
         unattended: {type: boolean, description: 'True if a vending machine or a micro-market has accepted the order. Show the pickup code from acceptance on: the order becomes `ready` only after the buyer has entered it. Otherwise absent.'}
         storePoint: {$ref: '#/components/schemas/GeoPoint', description: The location of the store. Present once it has accepted.}
+        pickupPlace: {$ref: '#/components/schemas/PickupPlace', description: 'Where to collect a pickup order. Absent for a delivery, and while a store is being sought.'}
         ageConfirmed: {type: boolean, description: True if the buyer confirmed being of legal age when ordering. Otherwise absent.}
     OrderLine:
       type: object
@@ -4776,6 +4777,15 @@ components:
         promiseAt: {type: string, format: date-time, description: The promised time as of this entry.}
         readyAt: {type: string, format: date-time, description: 'When the order was expected to be ready, as of this entry.'}
         amount: {$ref: '#/components/schemas/Money', description: 'The amount of money that the entry concerns, if any.'}
+    PickupPlace:
+      type: object
+      description: The store of a pickup order, or the place where its round is handed out.
+      properties:
+        storeId: {type: string, format: uuid, description: 'The store, whose address `getSeller` returns. Absent if a round is handed out elsewhere.'}
+        name: {type: string, description: The name of the store or of the place.}
+        secondName: {type: string, description: That name in a second language.}
+        point: {$ref: '#/components/schemas/GeoPoint', description: The location. Absent until the store has reserved the goods.}
+        changedAt: {type: string, format: date-time, description: 'When the order last went to another store, or its store moved. Cancelling is then free. Otherwise absent.'}
     TimelineType:
       type: string
       description: 'What happened to the order, its payment or its delivery. `order.redirected` is a change between the door and a locker. `delivery.corrected` undoes a step or corrects the payment, as its `reason` says.'
@@ -4797,6 +4807,7 @@ components:
         - order.redirected
         - order.changed_to_pickup
         - order.postponed
+        - order.pickup_moved
         - order.passed_on
         - order.store_hours_changed
         - order.payment_changed
@@ -5177,6 +5188,7 @@ components:
         storeName: {type: string, description: The name of the store. Absent until it accepts.}
         storeSecondName: {type: string, description: The store's name in a second language.}
         storePoint: {$ref: '#/components/schemas/GeoPoint', description: 'Where to collect a pickup order. Absent for deliveries and rounds, and until the store accepts.'}
+        pickupPlace: {$ref: '#/components/schemas/PickupPlace', description: 'Where to collect a pickup order, also before its store accepts, and for a round. Absent once the order has ended.'}
         unattended: {type: boolean, description: True if the store is a vending machine or a micro-market. Otherwise absent.}
         deliveryState: {type: string, description: 'The `state` of the order''s `delivery`, such as `picked_up`. Absent until a delivery is created.'}
         handledBy: {type: string, description: '`store` if the store delivers the order itself. Absent for a courier.'}

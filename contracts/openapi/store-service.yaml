@@ -8,7 +8,7 @@ info:
     `store:ID`, keeps its availability, prices and stock up to date and responds to offers.
 
     To route an order, the service ranks the eligible stores by earliest promised time
-    (max(preparation, expected courier arrival) + travel), reserves the stock at the first store, and sends that store an
+    (max(preparation, expected courier arrival) + travel + handover), reserves the stock at the first store, and sends it an
     **offer** with a deadline. If the store declines or does not respond by `expiresAt`, the order goes to the next store.
 
     `store:ID` can read and edit its own store, `chain:ID` the chain's stores, and an operator all stores. A request for
@@ -2276,6 +2276,10 @@ paths:
           in: query
           description: 'Operators and services only. Lists the slots that this chain gets with `ownStores`. Default: none.'
           schema: {type: string, format: uuid}
+        - name: packedFrom
+          in: query
+          description: 'Only the slots whose packing starts at or after this time, such as the `soldOutUntil` of an item. Default: now.'
+          schema: {type: string, format: date-time}
       responses:
         '200':
           description: The slots.
@@ -4248,7 +4252,7 @@ components:
         travelBasis: {$ref: '#/components/schemas/TravelBasis'}
         roadMetres: {type: integer, format: int32, minimum: 0, description: 'The length of the route from the store to the destination, in metres. Only if `travelBasis` is `road`.'}
         straightLineSeconds: {type: integer, format: int32, minimum: 0, description: 'The straight-line estimate of the travel time, in seconds, for comparison with `travelSeconds`.'}
-        promiseSeconds: {type: integer, format: int32, description: 'max(preparation, courier) + travel, in seconds.'}
+        promiseSeconds: {type: integer, format: int32, description: 'max(preparation, courier), in seconds. A delivery adds the travel and the time for handing the bag over.'}
         verdict: {$ref: '#/components/schemas/Verdict'}
         reason: {$ref: '#/components/schemas/PassedOverReason'}
         storeTotal:
@@ -4478,7 +4482,7 @@ components:
           items: {$ref: '#/components/schemas/Product'}
         categories:
           type: array
-          description: 'The categories at the location in the order of a shop, regardless of filters: the standard ones and the largest others, at most 200. A category that is only a number is left out. Only on the first page without `q` and `skus`.'
+          description: 'The categories at the location in the order of a shop, regardless of filters: the standard ones and the four largest others. With `onlyStoreId`, the others fill the list up to 200, and otherwise up to 16. A category that is only a number is left out. Only on the first page without `q` and `skus`.'
           items: {$ref: '#/components/schemas/ProductCategory'}
         hasSpecials: {type: boolean, description: 'Whether `special=true` finds any product at the location, regardless of filters. Only on the first page without `q` and `skus`.'}
         approximate: {type: boolean, description: Whether `q` matched only with a typo or in part.}

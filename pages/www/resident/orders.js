@@ -1,6 +1,6 @@
 /// Describes an order to its buyer: the goods, the stage and the arrival time.
 import { now } from '../shared/api.js';
-import { lineNameOf } from '../shared/names.js';
+import { lineNameOf, nameOf } from '../shared/names.js';
 import { countdownDial } from '../shared/render.js';
 import { formatTime, localDate, formatDay, addDays, commonTexts } from '../shared/i18n.js';
 import { texts } from './texts.js';
@@ -105,7 +105,8 @@ export function etaText(order) {
   const at = expectedAt(order);
   const currentStage = stageOf(order);
   if (isUnpaid(order)) return texts.pleasePay;
-  if (currentStage === 'toFetch' && !order.roundId) return texts.fetchNow;
+  const isEarly = order.window && now() < Date.parse(order.window.start);
+  if (currentStage === 'toFetch' && !order.roundId && !isEarly) return texts.fetchNow;
   if (currentStage === 'atDoor') return isDeliveredByStore(order) ? texts.openDoorToStore : texts.openDoor;
   if (currentStage === 'returning') return texts.goesBack;
   const { window, fulfilment } = order;
@@ -119,6 +120,12 @@ export function etaText(order) {
   if (currentStage !== 'riding') return texts.by(formatMoment(at));
   return order.locker?.state === 'held' ? texts.inLockerAt(formatMoment(at)) : texts.homeAt(formatMoment(at));
 }
+
+/**
+ * Names the place of a pickup order; empty for a delivery, and while a store is being sought.
+ * @param {Order} order
+ */
+export const pickupPlaceName = ({ pickupPlace }) => (pickupPlace ? nameOf(pickupPlace) : '');
 
 /**
  * The minutes until the order arrives, negative if it is late.

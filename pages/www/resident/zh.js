@@ -57,5 +57,5 @@ export default {
   },
   statesByStore: { packed: '已备好，由门店配送', atDoor: '门店配送员已到达' },
   tomorrow: '明天',
-  fetchBetween: (/** @type {string} */ from, /** @type {string} */ until) => `${from}–${until} 到店自提`,
+  fetchBetween: (/** @type {string} */ from, /** @type {string} */ until) => `${from}–${until} 自提`,
 };

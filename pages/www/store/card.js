@@ -193,7 +193,7 @@ export function cardActions(offer, nextStep) {
     ${
       isExpanded
         ? html`<div class="rare-actions" @click=${() => expand('')}>
-            ${offer.state === 'accepted' ? html`<a class="button plain" href="#/part/${offer.id}">${texts.somethingMissing}</a>` : nothing}
+            ${offer.state === 'accepted' && offer.lines.some(line => line.substitution === 'allowed') ? html`<a class="button plain" href="#/part/${offer.id}">${texts.somethingMissing}</a>` : nothing}
             ${printButton(offer)}${delivery?.handledBy && storeState.isStaff ? ownDelivery(module => module.callCourierButton(delivery)) : nothing}${orderButtons(offer)}
           </div>`
         : nothing

@@ -53,17 +53,28 @@ const scanCounts = new Map();
 let declining = null;
 
 /** @param {Offer} offer */
-const minutes = offer =>
-  readyIn.get(offer.id) ??
-  READY_IN_MINUTES.reduce((best, each) =>
-    Math.abs(each - usualMinutes()) < Math.abs(best - usualMinutes()) ? each : best,
-  );
-const usualMinutes = () => (storeState.profile?.preparationSeconds ?? 300) / 60;
+const minutes = offer => readyIn.get(offer.id) ?? usualMinutes();
+
+const usualMinutes = () => Math.max(1, Math.round((storeState.profile?.preparationSeconds ?? 300) / 60));
+
+/** The store's own time is always a choice, because the buyer's promise counts on it. */
+const minuteChoices = () =>
+  [
+    usualMinutes(),
+    ...READY_IN_MINUTES.filter(each => each < usualMinutes()).slice(-1),
+    ...READY_IN_MINUTES.filter(each => each > usualMinutes()),
+    usualMinutes() + 10,
+    usualMinutes() + 20,
+  ]
+    .slice(0, 3)
+    .sort((one, other) => one - other);
 
 /** @param {Offer} offer */
 const accept = offer =>
   respondToOffer(offer, () =>
-    requestWithRetry('POST', `/v1/offers/${offer.id}/accept`, { readyInSeconds: minutes(offer) * 60 }),
+    requestWithRetry('POST', `/v1/offers/${offer.id}/accept`, {
+      readyInSeconds: minutes(offer) === usualMinutes() ? undefined : minutes(offer) * 60,
+    }),
   );
 
 /**
@@ -128,7 +139,7 @@ function ringingCard(offer) {
     <fieldset class="row wrap">
       <legend class="sr">${texts.readyIn}</legend>
       <span class="soft grow" aria-hidden="true">${texts.readyIn}</span>
-      ${READY_IN_MINUTES.map(
+      ${minuteChoices().map(
         each =>
           html`<label class="pick"
             ><input

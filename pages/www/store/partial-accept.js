@@ -3,9 +3,9 @@ import { scaleField, scaleText, toGrams } from './weight-input.js';
 import { ApiError, requestWithRetry } from '../shared/api.js';
 import { countdownDial, redraw, html, icon, loadingPage, nothing, showToast } from '../shared/render.js';
 import { pricePerWeight, priceOfWeight, weight } from '../shared/weights.js';
-import { formatTime, formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
+import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
 import { goodsTexts } from './goods/texts.js';
-import { respondToOffer, isSending } from './offers.js';
+import { dueText, scheduledText, respondToOffer, isSending } from './offers.js';
 import { itemName, searchItems } from './goods/search.js';
 import { sellingPrice } from './special/price.js';
 import { itemOf, lineName, readItem, secondsTo, storeState, ensureItemsLoaded } from './store-state.js';
@@ -317,7 +317,7 @@ export function partialAcceptPage(id) {
       <a class="button plain square" href="#/" aria-label=${commonTexts.back}>${icon('back')}</a>
       <h1>
         ${offer?.number ? `#${offer.number} · ` : ''}${offer?.state === 'accepted' ? texts.somethingMissing : texts.acceptInPart}${
-          offer ? html`<small>${commonTexts.deliverBy(formatTime(offer.promiseAt))}</small>` : nothing
+          offer ? html`<small>${offer.window ? scheduledText(offer.window) : dueText(offer)}</small>` : nothing
         }
       </h1>
       ${offer?.state === 'open' ? countdownDial(left / totalSeconds, `${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`, '', 'lone') : nothing}

@@ -3,7 +3,7 @@ import { ApiError, now, requestJson } from '../shared/api.js';
 import { directionsButton, mapAppDialog } from '../shared/directions.js';
 import { formatEnd, unlessToday } from '../shared/end-time.js';
 import { commonTexts, errorMessage, formatCode, formatMoney, formatTime } from '../shared/i18n.js';
-import { inLanguage, storeNameIn } from '../shared/names.js';
+import { inLanguage, nameOf, storeNameIn } from '../shared/names.js';
 import { languageSwitch } from '../shared/languages.js';
 import { lazyView } from '../shared/lazy.js';
 import { polled, startPolling } from '../shared/polling.js';
@@ -47,8 +47,8 @@ const mapModule = lazyView(
 let picture = {};
 
 /** @param {TrackedOrder} order */
-function mapPart({ courierPoint, storePoint }) {
-  const at = courierPoint ?? storePoint;
+function mapPart({ courierPoint, pickupPlace }) {
+  const at = courierPoint ?? pickupPlace?.point;
   if (!at) return nothing;
   const shown = picture.spots?.[0]?.at;
   if (shown?.lat !== at.lat || shown.lng !== at.lng)
@@ -83,7 +83,8 @@ function timeLine(order) {
   const { arrivedAt, collectBy, endedAt, expectedAt, window } = order;
   if (endedAt) return moment(endedAt);
   if (arrivedAt && order.deliveryState === 'at_dropoff' && !order.lockerName) return texts.since(formatTime(arrivedAt));
-  if (collectBy) return texts.collectBy(formatEnd(collectBy, unlessToday));
+  if (collectBy && !(window && now() < Date.parse(window.start)))
+    return texts.collectBy(formatEnd(collectBy, unlessToday));
   if (window && !order.pickedUpAt && !order.delayed) return texts.between(moment(window.start), formatTime(window.end));
   return expectedAt && isExpected(order) ? (order.delayed ? texts.delayed : texts.expected)(moment(expectedAt)) : '';
 }
@@ -105,7 +106,7 @@ function codePart({ code, fulfilment, handledBy, unattended, lockerName, lockerS
 
 /** @param {TrackedOrder} order */
 function statusCard(order) {
-  const { due, dueBy, unreachableFrom, storePoint } = order;
+  const { due, dueBy, unreachableFrom, pickupPlace } = order;
   const dial = dialOf(order);
   const waitText = order.unreachable === 'leave_at_door' ? texts.thenLeft : texts.thenReturned;
   return html`<section class="card ${dial ? 'now' : ''}">
@@ -113,7 +114,7 @@ function statusCard(order) {
       <div role="status"><h2 class="say">${texts.stages[stageOf(order)]}</h2></div>
       <small class="line">${timeLine(order)}</small>${dial ?? nothing}
     </header>
-    ${codePart(order)}
+    ${pickupPlace ? html`<p class="row">${icon('pin')}<b>${nameOf(pickupPlace)}</b></p>` : nothing}${codePart(order)}
     ${
       due && order.deliveryState !== 'returning'
         ? html`<p class="note hot due">
@@ -124,7 +125,7 @@ function statusCard(order) {
     }
     ${order.ageRestricted ? html`<p class="row">${icon('user')}<span>${texts.showId}</span></p>` : nothing}
     ${unreachableFrom ? html`<small>${waitText(formatTime(unreachableFrom))}</small>` : nothing}
-    ${storePoint ? directionsButton(storePoint, storeNameIn(order)) : nothing}
+    ${pickupPlace?.point ? directionsButton(pickupPlace.point, nameOf(pickupPlace)) : nothing}
   </section>`;
 }
 

@@ -19,6 +19,8 @@ yike:
   events:
     consumes:
       - store.offer_extended.v1
+      - store.pickup_held.v1
+      - store.moved.v1
       - store.owner_left.v1
       - store.listed.v1
       - credit.answered.v1

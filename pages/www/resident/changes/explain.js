@@ -3,7 +3,7 @@ import { refundReason } from '../../shared/booking-history/history.js';
 import { paidBack, paymentsToReturn } from '../../shared/booking-history/paid-back.js';
 import { texts as historyTexts } from '../../shared/booking-history/texts.js';
 import { formatMoney } from '../../shared/i18n.js';
-import { storeNameIn } from '../../shared/names.js';
+import { inLanguage, storeNameIn } from '../../shared/names.js';
 import { texts as pickupTexts } from '../away/pickup/texts.js';
 import { cancelledBy, reasonText } from '../order/money/reason.js';
 import { refundedFor } from '../order/money/refunded.js';
@@ -134,6 +134,9 @@ const SENTENCES = {
     moneyTexts.passedOn(texts.theStore),
     reasonText(reason),
     moneyTexts.noHigherPrice,
+  ],
+  'order.pickup_moved.v1': ({ placeName, placeSecondName }) => [
+    orderTexts.pickupMoved(inLanguage(placeName, placeSecondName)),
   ],
   'order.postponed.v1': ({ window }) => [
     orderTexts.handoverPostponed,

@@ -15,6 +15,7 @@ const IS_BY_OTHERS = {
   'order.unfulfilled.v1': always,
   'order.returned.v1': always,
   'order.passed_on.v1': always,
+  'order.pickup_moved.v1': always,
   'order.postponed.v1': always,
   'order.refunded.v1': ({ byHand, refunded }) => !byHand && refunded.amount,
   'delivery.delivered.v1': (_, actor) => actor === 'operator',

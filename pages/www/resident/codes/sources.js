@@ -4,10 +4,9 @@ import { allOf } from '../../shared/lists.js';
 import { inLanguage, lineNameOf, nameOf } from '../../shared/names.js';
 import { mayHaveKeypad, opensLock } from '../borrow/code-kind.js';
 import { saveStored, loadStored } from '../offline.js';
-import { expectedAt, formatMoment } from '../orders.js';
+import { etaText, expectedAt, formatMoment, pickupPlaceName } from '../orders.js';
 import { me } from '../shared/frame.js';
 import { cachedGet, loadErrorOf } from '../shared/cache.js';
-import { storeNameOf } from '../shared/order-store.js';
 import { dayAndSpan, dayAndEnd, dayAndTime } from '../shared/time-text.js';
 import { openBookingsPath, openHoldsPath } from '../shared/under-way.js';
 import { texts } from './texts.js';
@@ -54,10 +53,10 @@ function orderCode(order) {
       response && {
         kind: 'collection',
         code: response.code,
-        title: texts.atStore(storeNameOf(order) || texts.aStore),
-        small: goods,
+        title: texts.atStore(pickupPlaceName(order) || texts.aStore),
+        small: [etaText(order), goods].filter(Boolean).join(' · '),
         from: 0,
-        until: now() + 24 * HOUR,
+        until: Math.max(now(), Date.parse(order.window?.end ?? '') || 0) + 24 * HOUR,
         path,
       }
     );

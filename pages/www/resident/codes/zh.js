@@ -3,7 +3,7 @@ export default {
   codes: '我的码',
   alsoOffline: '离线也能查看',
   courier: '收货时告诉骑手',
-  atStore: (/** @type {string} */ store) => `到${store}向店员出示`,
+  atStore: (/** @type {string} */ store) => `到${store}取货时出示`,
   aStore: '门店',
   comesAt: (/** @type {string} */ what, /** @type {string} */ time) => `${what}，预计 ${time} 送达`,
   locker: (/** @type {string} */ cell) => `快递柜 ${cell}`,

@@ -18,7 +18,7 @@ export default {
   atStore: (/** @type {string} */ store) => `限${store}使用`,
   noStore: '目前没有门店可用',
   addPhone: '绑定手机号',
-  moreCoupons: (/** @type {number} */ count) => `还有 ${count} 张`,
+  moreCoupons: (/** @type {number} */ count) => `另有 ${count} 种券`,
   conditions: '详情',
   none: '您还没有优惠券',
   past: '已使用和已过期',

@@ -5,7 +5,16 @@ import { illustration, itemPicture } from '../../shared/goods.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { resourceIllustration } from '../../shared/resource-picture.js';
-import { etaText, goodsSummary, isUnpaid, minutesLeft, shortNumber, stageOf, stageText } from '../orders.js';
+import {
+  etaText,
+  goodsSummary,
+  isUnpaid,
+  minutesLeft,
+  pickupPlaceName,
+  shortNumber,
+  stageOf,
+  stageText,
+} from '../orders.js';
 import { cachedGet } from '../shared/cache.js';
 import { dayAndSpan, dayAndEnd } from '../shared/time-text.js';
 import { texts } from './texts.js';
@@ -129,7 +138,9 @@ export function orderEntry(order) {
     path: `/resident/order/?id=${order.orderId}`,
     picture: itemPicture(order.lines[0] ?? {}),
     title: stageText(order),
-    detail: `${etaText(order)} · ${[shortNumber(order), goodsSummary(order)].join(' ').trim()}`,
+    detail: [etaText(order), pickupPlaceName(order), `${shortNumber(order)} ${goodsSummary(order)}`.trim()]
+      .filter(Boolean)
+      .join(' · '),
     alert: action ? { text: etaText(order), action } : undefined,
     minutes: minutesLeft(order),
     isRunning: !order.window || minutesLeft(order) !== undefined,

@@ -93,10 +93,11 @@ function startTracking(id) {
  */
 function storeMap(order) {
   const home = order.destination?.point;
-  const shop = order.storePoint;
+  const shop = order.pickupPlace?.point;
   if (!shop || !home) return nothing;
   if (!tracking.map) fetchMap();
-  if (!tracking.picture.spots || tracking.picture.lines)
+  const shown = tracking.picture.spots?.[1]?.at;
+  if (shown?.lat !== shop.lat || shown.lng !== shop.lng || tracking.picture.lines)
     tracking.picture = {
       spots: [
         { at: home, icon: 'home' },
@@ -143,7 +144,7 @@ export function carrierAndMap(order) {
 /** @param {Order} order */
 function mapPart(order) {
   const home = order.destination?.point;
-  if (order.fulfilment === 'pickup' && order.state !== 'placed' && order.state !== 'offered') return storeMap(order);
+  if (order.fulfilment === 'pickup') return storeMap(order);
   const { courier, map } = tracking;
   if (!home || !(isRiding(order) || courier)) return nothing;
   const store = order.storePoint;

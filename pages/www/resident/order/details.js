@@ -7,7 +7,7 @@ import { inLanguage, lineNameOf } from '../../shared/names.js';
 import { formatPhone } from '../../shared/phone.js';
 import { storePage } from '../../shared/store-page.js';
 import { weight } from '../../shared/weights.js';
-import { hasEnded, isUnpaid, stageOf } from '../orders.js';
+import { hasEnded, stageOf } from '../orders.js';
 import { lineTotal, lineTotalBeforeDiscount } from './lines.js';
 import { texts } from './texts.js';
 
@@ -74,7 +74,7 @@ export const bill = order =>
         : nothing
     }
     ${
-      order.payment && !hasEnded(order) && !isUnpaid(order)
+      order.payment && !hasEnded(order) && order.payment.status !== 'pending'
         ? html`<p class="soft">${texts.methods[order.payment.method]}</p>`
         : nothing
     }

@@ -43,6 +43,8 @@ function stepOf(entry, order, entries) {
       return { text: order.unattended ? texts.dispensed : texts.steps.ready, at };
     case 'order.postponed':
       return { text: texts.steps.postponed, at };
+    case 'order.pickup_moved':
+      return { text: texts.steps.pickupMoved, at };
     case 'order.store_hours_changed':
       return order.fulfilment === 'pickup' ? { text: texts.steps.hoursChanged, at } : null;
     case 'order.changed_to_pickup':

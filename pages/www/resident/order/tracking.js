@@ -13,6 +13,7 @@ import {
   goodsSummary,
   hasEnded,
   isUnpaid,
+  pickupPlaceName,
   shortNumber,
   stageOf,
   stageText,
@@ -21,7 +22,6 @@ import {
 } from '../orders.js';
 import { agentScript, me } from '../shared/frame.js';
 import { errorNote, cachedGet, forget, loadErrorOf } from '../shared/cache.js';
-import { storeNameOf } from '../shared/order-store.js';
 import { payingPage } from '../shared/wallet.js';
 import { texts } from './texts.js';
 
@@ -148,13 +148,11 @@ function trackedOrder(id) {
 
 /** @param {Order} order */
 const codeLabel = order =>
-  order.roundId && order.fulfilment === 'pickup'
-    ? commonTexts.codes.collection
-    : order.locker?.state === 'stored'
-      ? `${commonTexts.codes.locker} · ${texts.codeForLocker(inLanguage(order.locker.facilityName, order.locker.facilitySecondName), order.locker.cell ?? '')}`
-      : order.fulfilment === 'pickup'
-        ? `${commonTexts.codes.collection} · ${(order.unattended ? texts.codeForMachine : texts.codeForStore)(storeNameOf(order))}`
-        : `${commonTexts.codes.delivery} · ${isDeliveredByStore(order) ? texts.codeForStaff : texts.codeForCourier}`;
+  order.locker?.state === 'stored'
+    ? `${commonTexts.codes.locker} · ${texts.codeForLocker(inLanguage(order.locker.facilityName, order.locker.facilitySecondName), order.locker.cell ?? '')}`
+    : order.fulfilment === 'pickup'
+      ? `${commonTexts.codes.collection} · ${(order.unattended ? texts.codeForMachine : texts.codeForStore)(pickupPlaceName(order))}`
+      : `${commonTexts.codes.delivery} · ${isDeliveredByStore(order) ? texts.codeForStaff : texts.codeForCourier}`;
 
 /**
  * @param {Order} order
@@ -182,6 +180,7 @@ const activeCard = ({ order, entries, code, path }) => {
         <h2 class="say">${order.unattended ? texts.collectAtMachine : etaText(order)}</h2>
         ${countdownView}
       </header>
+      ${!code && pickupPlaceName(order) ? html`<p class="row">${icon('pin')}<b>${pickupPlaceName(order)}</b></p>` : nothing}
       ${
         code
           ? html`<p><small>${codeLabel(order)}</small><b class="digits">${formatCode(code)}</b></p>`
@@ -236,6 +235,14 @@ function restOfCart(id) {
     : nothing;
 }
 
+/** @param {Order} order */
+const movedNote = order =>
+  order.pickupPlace?.changedAt
+    ? html`<p class="note hot" role="status">
+        ${icon('pin')}<span>${texts.pickupMoved(pickupPlaceName(order))}</span>
+      </p>`
+    : nothing;
+
 /**
  * A decision comes first, then the time, the code and the amount. They must stay on a phone's first screen.
  * @param {TrackedOrder} tracked
@@ -243,17 +250,15 @@ function restOfCart(id) {
  */
 function activeSections(tracked) {
   const { order, entries, code } = tracked;
-  // No map for a round's pickup: it would lead to the store, but the goods may be handed out elsewhere.
-  const parts = () => (order.roundId && order.fulfilment === 'pickup' ? null : loadDeliveryParts());
   const isPostponed = entries.some(({ reason }) => reason === 'round_postponed');
   const top = () =>
-    html`${isPostponed ? html`<p class="note hot">${icon('clock')}<span>${texts.handoverPostponed}</span></p>` : nothing}${parts()?.lockerChoiceCard(order)}${parts()?.noCourierCard(order)}${activeCard(tracked)}`;
+    html`${isPostponed ? html`<p class="note hot">${icon('clock')}<span>${texts.handoverPostponed}</span></p>` : nothing}${movedNote(order)}${loadDeliveryParts()?.lockerChoiceCard(order)}${loadDeliveryParts()?.noCourierCard(order)}${activeCard(tracked)}`;
   // A known code does not wait for anything else, because the connection at the door may be poor.
   const atOnce = code && stageOf(order) !== 'noCourier' && top();
   return [
     () => atOnce || (trackedOrder(order.orderId) && top()),
     () =>
-      html`${restOfCart(order.orderId)}${parts()?.slowStoreNote(order, entries)}${parts()?.carrierAndMap(order)}${changeNotes(tracked)}${joinedRound(order)}`,
+      html`${restOfCart(order.orderId)}${loadDeliveryParts()?.slowStoreNote(order, entries)}${loadDeliveryParts()?.carrierAndMap(order)}${changeNotes(tracked)}${joinedRound(order)}`,
   ];
 }
 

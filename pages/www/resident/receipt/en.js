@@ -39,6 +39,7 @@ export default {
   notCharged: 'Waived, or paid with an earlier pickup',
   paidToCrew: 'Paid to the crew',
   refund: 'Refund',
+  missing: goods => `Out of stock: ${goods}`,
   difference: 'Price difference',
   reasons: {
     goodwill: 'Goodwill',

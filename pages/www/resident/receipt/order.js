@@ -1,5 +1,5 @@
 /// The receipt of an order. Payments, refunds and tax come from the order's money, which follows the ledger.
-import { formatMoney } from '../../shared/i18n.js';
+import { commonTexts, formatMoney } from '../../shared/i18n.js';
 import { addressOf, inLanguage, lineNameOf, storeNameIn } from '../../shared/names.js';
 import { priceOfWeight, pricePerWeight, weight } from '../../shared/weights.js';
 import { fullTime, joined, sum } from './parts.js';
@@ -49,15 +49,27 @@ const discountName = ({ coupon, programmeId }) =>
     : { label: programmeId ? texts.subsidy : texts.discount };
 
 /**
+ * Says why the order cost less than was paid: its missing goods, or else a lower price or weight.
+ * @param {Order} order
+ */
+function differenceText({ lines }) {
+  const missing = lines.filter(
+    ({ filled, substitute }) => !substitute && ['dropped', 'reduced'].includes(filled?.outcome ?? ''),
+  );
+  return missing.length ? texts.missing(missing.map(lineNameOf).join(commonTexts.comma)) : texts.difference;
+}
+
+/**
  * @param {Order} order
  * @param {OrderMoney} money
  * @returns {Receipt['refunds']}
  */
-function refundRows({ payment }, { refunds, released, refundDue }) {
+function refundRows(order, { refunds, released, refundDue }) {
+  const { payment } = order;
   const rows = refunds
     .filter(({ status }) => status !== 'refused')
     .map(({ reason, cause, amount, status, to, settledAt }) => ({
-      label: joined(texts.refund, cause === 'overpayment' ? texts.difference : reason && texts.reasons[reason]),
+      label: joined(texts.refund, cause === 'overpayment' ? differenceText(order) : reason && texts.reasons[reason]),
       note: joined(texts.refundedTo[to], status === 'done' && settledAt ? fullTime(settledAt) : texts.pending),
       amount: amount.amount,
       isPending: status === 'pending',
@@ -66,7 +78,7 @@ function refundRows({ payment }, { refunds, released, refundDue }) {
   // A checkout is paid in full before packing, so the price of missing goods comes back as a refund.
   const isPending = (payment.refunding?.amount ?? 0) > refundDue.amount;
   const note = joined(texts.refundedTo.original_payment, isPending && texts.pending);
-  return [{ label: joined(texts.refund, texts.difference), note, amount: released.amount, isPending }, ...rows];
+  return [{ label: joined(texts.refund, differenceText(order)), note, amount: released.amount, isPending }, ...rows];
 }
 
 /**

@@ -41,6 +41,7 @@ export default {
   notCharged: 'Não cobrado, ou pago numa recolha anterior',
   paidToCrew: 'Pago à equipa',
   refund: 'Reembolso',
+  missing: goods => `Esgotado: ${goods}`,
   difference: 'Diferença de preço',
   reasons: {
     goodwill: 'Cortesia',

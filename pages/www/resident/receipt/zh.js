@@ -33,6 +33,7 @@ export default {
   notCharged: '已减免或已随之前的订单支付',
   paidToCrew: '已付给回收人员',
   refund: '退款',
+  missing: (/** @type {string} */ goods) => `缺货：${goods}`,
   difference: '差价',
   reasons: {
     goodwill: '补偿',

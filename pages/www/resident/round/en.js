@@ -6,6 +6,7 @@ export default {
   rules:
     'You can cancel for free until it closes. If there are too few orders then, yours is cancelled and refunded in full.',
   goShopping: 'Go to the shop',
+  alreadyJoined: 'You have joined this group buy. To change your goods, cancel your order and order again.',
   yours: 'See your order',
   toRound: 'See the group buy',
 };

@@ -1,17 +1,7 @@
 /// The round of an order, on the order's page.
-import { html, icon, nothing } from '../../shared/render.js';
+import { html, nothing } from '../../shared/render.js';
 import { cachedResource } from '../../shared/polling.js';
-import {
-  canJoin,
-  closingChip,
-  isOpen,
-  placeText,
-  progress,
-  roundPage,
-  shareButton,
-  windowText,
-  titleOf,
-} from '../../shared/rounds/round.js';
+import { canJoin, closingChip, isOpen, progress, roundPage, shareButton, titleOf } from '../../shared/rounds/round.js';
 import { hasEnded } from '../orders.js';
 import { texts } from './texts.js';
 
@@ -28,15 +18,7 @@ export function joinedPart(order) {
       <h2>${titleOf(round)}</h2>
       ${closingChip(round)}
     </div>
-    ${progress(round)}
-    ${
-      hasEnded(order) || order.fulfilment !== 'pickup'
-        ? nothing
-        : html`<p class="row">
-            ${icon('pin')}<span class="grow"><b>${placeText(round)}</b><small>${windowText(round)}</small></span>
-          </p>`
-    }
-    ${isOpen(round) && !hasEnded(order) ? html`<p class="soft">${texts.rules}</p>` : nothing}
+    ${progress(round)} ${isOpen(round) && !hasEnded(order) ? html`<p class="soft">${texts.rules}</p>` : nothing}
     ${
       canJoin(round)
         ? html`${shareButton(round)}<a class="button plain" href=${roundPage(round)}>${texts.toRound}</a>`

@@ -8,6 +8,7 @@ export default {
   rules:
     'Pode cancelar sem custos até ao fecho. Se houver poucas encomendas, a sua é cancelada e reembolsada na totalidade.',
   goShopping: 'Ir para a loja',
+  alreadyJoined: 'Já aderiu a esta compra em grupo. Para mudar os artigos, cancele a encomenda e encomende de novo.',
   yours: 'Ver a sua encomenda',
   toRound: 'Ver a compra em grupo',
 };

@@ -35,6 +35,17 @@ const id = encodeURIComponent(new URLSearchParams(location.search).get('id') || 
 const path = `/v1/rounds/${id}`;
 
 /**
+ * The resident's orders that hold a place in the round.
+ * @param {Round} round
+ * @returns {import('../../types.js').Order[]}
+ */
+const ownOrders = ({ roundId }) =>
+  (me.id ? cachedFullList(openOrdersPath()) : []).filter(order => order.roundId === roundId);
+
+/** @param {Round} round */
+const mayOrder = round => canJoin(round) && ownOrders(round).length < (round.ordersPerResident ?? Infinity);
+
+/**
  * @param {Round} round
  * @param {ReturnType<typeof itemsOf>[number]} item
  */
@@ -48,13 +59,14 @@ function itemRow(round, item) {
       : stepper(item, item.unit === 'weight');
   return html`<li>
     ${itemPicture(item)}<span class="grow"><b>${nameOf(item)}</b>${priceOf(item)}</span
-    >${canJoin(round) ? control : nothing}
+    >${mayOrder(round) ? control : nothing}
   </li>`;
 }
 
 /** @param {Round} round */
 function action(round) {
   if (!canJoin(round)) return html`<a class="button" href="/resident/shop/">${texts.goShopping}</a>`;
+  if (!mayOrder(round)) return html`<p class="note"><span>${texts.alreadyJoined}</span></p>`;
   // Only checkout knows a delivery's fee.
   const total = basket.fulfilment === 'pickup' && basketTotal();
   const checkOut = () => (me.id ? goTo('basket') : logIn(true, `${location.pathname}${location.search}#/basket`));
@@ -65,7 +77,7 @@ function action(round) {
 
 /** @param {Round} round */
 function roundPart(round) {
-  const orders = me.id ? [...cachedFullList(openOrdersPath()), ...(recentOrders() ?? [])] : [];
+  const orders = me.id ? [...ownOrders(round), ...(recentOrders() ?? [])] : [];
   /** @type {import('../../types.js').Order | undefined} */
   const own = orders.find(order => order.roundId === round.roundId);
   return html`<section class="card">
@@ -100,7 +112,8 @@ function view() {
   const round = cachedGet(path);
   const [step = ''] = routeParts();
   scope.point = round?.point;
-  if (round && step && me.id && canJoin(round)) return checkout(module => module.checkoutView(round, step));
+  scope.hasProgramme = Boolean(round?.programmeId);
+  if (round && step && me.id && mayOrder(round)) return checkout(module => module.checkoutView(round, step));
   return {
     title: roundsTexts.groupBuy,
     subtitle: inLanguage(round?.storeName, round?.storeSecondName),

@@ -39,6 +39,7 @@ function goodsGroup(query) {
   const page = cachedGet(path);
   return {
     rows: page && productsOf(page).map(row),
+    found: page?.items,
     failure: loadErrorOf(path),
     // A space keeps the line's height while the delivery time loads.
     note: page?.approximate ? shopTexts.similar(query) : promiseText() || '\u00a0',

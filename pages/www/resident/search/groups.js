@@ -27,12 +27,14 @@ import { texts } from './texts.js';
 /**
  * @typedef {{
  *   rows?: Template[],
+ *   found?: {name?: string, secondName?: string}[],
  *   failure?: unknown,
  *   note?: string,
  *   isApproximate?: boolean,
  *   hasMore?: boolean,
  *   morePath?: string,
- * }} Group it has neither `rows` nor `failure` while loading. `morePath` is the page with further results
+ * }} Group it has neither `rows` nor `failure` while loading. `found` has the records behind the rows, and `morePath` is
+ *   the page with further results
  */
 
 export const MAX_ROWS = 20;
@@ -86,7 +88,7 @@ export function borrowGroup(query) {
     );
   });
   const hasMore = (items?.length ?? 0) > MAX_ROWS;
-  return { rows, failure, hasMore, morePath: `/resident/borrow/?q=${encodeURIComponent(query)}` };
+  return { rows, found: items, failure, hasMore, morePath: `/resident/borrow/?q=${encodeURIComponent(query)}` };
 }
 
 /**
@@ -122,7 +124,7 @@ export function servicesGroup(query) {
       ),
     );
   const morePath = `/resident/nearby/?q=${encodeURIComponent(query)}`;
-  return { rows, failure: loadErrorOf(path), hasMore: (outlets?.length ?? 0) > MAX_ROWS, morePath };
+  return { rows, found: outlets, failure: loadErrorOf(path), hasMore: (outlets?.length ?? 0) > MAX_ROWS, morePath };
 }
 
 /**
@@ -160,5 +162,5 @@ export function recycleGroup(query) {
       ),
     );
   const morePath = `/resident/away/?q=${encodeURIComponent(query)}#/fetch/what`;
-  return { rows, failure: loadErrorOf(path), hasMore: (items?.length ?? 0) > MAX_ROWS, morePath };
+  return { rows, found: items, failure: loadErrorOf(path), hasMore: (items?.length ?? 0) > MAX_ROWS, morePath };
 }

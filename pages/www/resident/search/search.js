@@ -114,6 +114,17 @@ const examples = () =>
   </p>`;
 
 /**
+ * Ranks a group by its best name: 0 if that is the search text, 1 if it contains the text, and otherwise 2.
+ * @param {Group} group
+ * @param {string} query
+ */
+function rankOf({ found = [] }, query) {
+  const wanted = query.trim().toLowerCase();
+  const names = found.flatMap(({ name = '', secondName = '' }) => [name.toLowerCase(), secondName.toLowerCase()]);
+  return names.includes(wanted) ? 0 : names.some(name => name.includes(wanted)) ? 1 : 2;
+}
+
+/**
  * @param {string} query
  * @param {Group} goods
  */
@@ -128,8 +139,12 @@ function results(query, goods) {
   const loadingAt = all.findIndex(([, group]) => !group.rows && !group.failure);
   const isLoading = loadingAt >= 0;
   const hasMatch = all.some(([, group]) => group.rows?.length && !group.isApproximate);
-  // Groups appear from the top, so that none pushes another down. Merely similar goods are a last resort.
-  const shown = (isLoading && !isImpatient ? all.slice(0, loadingAt) : all).filter(
+  // No group may push another down, so only exact matches appear while others load. Similar goods are a last resort.
+  const settled =
+    isLoading && !isImpatient
+      ? all.slice(0, loadingAt).filter(([, group]) => rankOf(group, query) === 0)
+      : all.sort(([, one], [, other]) => rankOf(one, query) - rankOf(other, query));
+  const shown = settled.filter(
     ([, group]) => (group.rows?.length ?? group.failure) && !(group.isApproximate && (hasMatch || isLoading)),
   );
   const found = shown.filter(([, group]) => group.rows);

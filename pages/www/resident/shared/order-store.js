@@ -12,10 +12,10 @@ import { cachedGet } from './cache.js';
  * @param {Order} order
  * @returns {Store | undefined} undefined while it loads, and while no store has the order
  */
-export function storeOf({ storeId, storePoint }) {
+export function storeOf(order) {
+  const { storeId, point } = order.pickupPlace?.storeId ? order.pickupPlace : { ...order, point: order.storePoint };
   /** @type {Store[] | undefined} */
-  const stores =
-    storePoint && cachedGet(pageOf(`/v1/stores?lat=${storePoint.lat}&lng=${storePoint.lng}&radiusMetres=100`))?.items;
+  const stores = point && cachedGet(pageOf(`/v1/stores?lat=${point.lat}&lng=${point.lng}&radiusMetres=100`))?.items;
   return stores?.find(({ id }) => id === storeId);
 }
 

@@ -91,8 +91,9 @@ export const supplyOf = line => (line && plan.supplies.get(lineKey(line))) ?? {}
 
 /**
  * The round or vending machine that the cart belongs to, if any. Each has its own cart, and `point` is its pickup place.
- * `storeId` is the store whose page is open, which shares the shop's cart.
- * @type {{roundId: string, machineId: string, storeId: string, point?: {lat: number, lng: number}}}
+ * `storeId` is the store whose page is open, which shares the shop's cart. `hasProgramme` is set for a round with a
+ * programme of its own.
+ * @type {{roundId: string, machineId: string, storeId: string, hasProgramme?: boolean, point?: {lat: number, lng: number}}}
  */
 export const scope = { roundId: '', machineId: '', storeId: '' };
 
@@ -166,7 +167,9 @@ export const isPrepaid = () => basket.method === 'credit' || basket.method === '
  * @param {Line[]} lines those that stay for the next order
  */
 export function emptyBasket(orderId, lines) {
-  Object.assign(basket, { lines, window: null, note: null, invoice: null, isAgeConfirmed: false });
+  Object.assign(basket, { lines, window: null, isAgeConfirmed: false });
+  // The note and the invoice were chosen for the whole cart.
+  if (!lines.length) Object.assign(basket, { note: null, invoice: null });
   basket.afterOrderId = lines.length ? orderId : '';
   saveBasket();
 }

@@ -119,7 +119,10 @@ export const countIn = ({ sizes }) => sizes.reduce((count, size) => count + coun
  * The size whose price stands for the product.
  * @param {Product} product
  */
-export const shownSize = ({ sizes }) => sizes.find(each => each.availability !== 'sold_out') ?? sizes[0];
+export const shownSize = ({ sizes }) =>
+  sizes.find(each => each.availability !== 'sold_out' && !each.soldOutUntil) ??
+  sizes.find(each => each.availability !== 'sold_out') ??
+  sizes[0];
 
 /**
  * Renders a product's size, or the number of its sizes, with the unit price of the size whose price is shown.

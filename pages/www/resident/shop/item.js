@@ -8,7 +8,7 @@ import { inLanguage, nameOf, localizeSize } from '../../shared/names.js';
 import { unitPrice } from '../../shared/unit-price.js';
 import { countOf, lineKey } from './basket.js';
 import { isAheadOnly, itemOf, sellerName } from './catalogue.js';
-import { addOne, cartBadge, priceOf, stepper, struckOut } from './controls.js';
+import { addOne, cartBadge, priceOf, shownSize, stepper, struckOut } from './controls.js';
 import { sellerRow } from './seller/seller.js';
 import { closeSheet, sheetOf, sheetWithClose } from './sheets.js';
 import { texts } from './texts.js';
@@ -73,8 +73,7 @@ export function itemSheet(product) {
     sizes.find(each => lineKey(each) === chosen) ??
     inStock.find(countOf) ??
     inStock.find(each => each.matched) ??
-    inStock[0] ??
-    sizes[0];
+    shownSize(product);
   if (!size) return nothing;
   chosen = lineKey(size);
   const item = itemOf(product, size);
@@ -124,9 +123,11 @@ export function itemSheet(product) {
                           >${
                             each.availability === 'sold_out'
                               ? texts.soldOut
-                              : each.unit === 'weight'
-                                ? texts.byWeight
-                                : html`${formatMoney(each.price)}${each.formerPrice ? struckOut(each.formerPrice) : nothing}`
+                              : each.soldOutUntil
+                                ? texts.soldOutToday
+                                : each.unit === 'weight'
+                                  ? texts.byWeight
+                                  : html`${formatMoney(each.price)}${each.formerPrice ? struckOut(each.formerPrice) : nothing}`
                           }</small
                         ></span
                       >${cartBadge(countOf(each))}</label

@@ -138,7 +138,7 @@ openPage(
       redraw();
     });
     // Rerenders regularly, so that an expired quote is renewed.
-    setInterval(redraw, 20_000);
+    setInterval(redraw, 10_000);
   },
   { guests: true },
 );

@@ -39,6 +39,7 @@ yike:
       - order.redirected.v1
       - order.changed_to_pickup.v1
       - order.passed_on.v1
+      - order.pickup_moved.v1
       - order.postponed.v1
       - order.accepted.v1
       - order.ready.v1

@@ -229,7 +229,9 @@ function timelineRow(entry) {
     amount && formatMoney(amount),
     actor.kind === 'operator' && texts.byOperator,
   ];
-  const isNamedByReason = /\.(corrected|sent_again|postponed|payment_changed|store_hours_changed)$/.test(type);
+  const isNamedByReason = /\.(corrected|sent_again|postponed|pickup_moved|payment_changed|store_hours_changed)$/.test(
+    type,
+  );
   const name = isNamedByReason
     ? notes.splice(2, 1)[0]
     : (/** @type {Record<string, string>} */ (texts.events)[type.replace('.', '_')] ?? type);

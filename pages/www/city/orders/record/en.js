@@ -128,6 +128,7 @@ export default {
     sent_again: 'The bag goes out again',
     paid_otherwise: 'Paid in another way',
     payment_corrected: 'The payment method was corrected',
+    pickup_moved: 'The pickup place changed',
     store_hours_changed: 'The store changed its hours',
     at_pickup_undone: 'The arrival at the store was undone',
     picked_up_undone: 'The pickup was undone',

@@ -130,6 +130,7 @@ export default {
     sent_again: 'O saco sai de novo',
     paid_otherwise: 'Paga de outra forma',
     payment_corrected: 'A forma de pagamento foi corrigida',
+    pickup_moved: 'O local de levantamento mudou',
     store_hours_changed: 'A loja mudou o horário',
     at_pickup_undone: 'A chegada à loja foi anulada',
     picked_up_undone: 'A recolha foi anulada',

@@ -125,6 +125,7 @@ export default {
     sent_again: '再次配送',
     paid_otherwise: '改用其他方式付款',
     payment_corrected: '已更正收款方式',
+    pickup_moved: '取货地点已变更',
     store_hours_changed: '门店调整了营业时间',
     at_pickup_undone: '已撤销“到店”',
     picked_up_undone: '已撤销“取货”',

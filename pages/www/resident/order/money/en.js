@@ -30,7 +30,7 @@ export default {
   confirm: sum => `Yes, cancel for ${sum}`,
 
   paid: 'Paid',
-  kept: 'Not refunded',
+  kept: 'Final cost',
   back: 'Refund',
   nothingTaken: 'You were not charged.',
   released: sum => `${sum} was reserved but not charged, and has been released.`,
@@ -58,6 +58,7 @@ export default {
   dearerStore: (store, sum) => `${store} has it for ${sum} more`,
   notAtThisPrice: 'No store could supply the order at this price.',
   nextStoreAge: 'By ordering, you confirm that you are 18 or older. Your age will be checked at hand-over.',
+  chooseProgrammeStore: 'Order again with your subsidy',
   nextStoreMeans: 'This is a new order with its own payment. Your first payment is refunded.',
   nextStoreLacks: names => `It lacks ${names}.`,
   orderThere: sum => `Order there for ${sum}`,

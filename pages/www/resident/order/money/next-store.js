@@ -2,11 +2,11 @@
 import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now, retryLater } from '../../../shared/api.js';
 import { lessCoupon, obstacleText, reducedText } from '../../../shared/coupons/terms.js';
 import { redraw, html, nothing } from '../../../shared/render.js';
-import { formatTime, formatMoney, commonTexts } from '../../../shared/i18n.js';
+import { formatMoney, commonTexts } from '../../../shared/i18n.js';
 import { lineNameOf, storeNameIn } from '../../../shared/names.js';
 import { availableCoupons, isLoadingCoupons, reloadCoupons } from '../../coupons/mine.js';
 import { texts as couponTexts } from '../../coupons/texts.js';
-import { cellSizeFor, isUnpaid } from '../../orders.js';
+import { cellSizeFor, formatMoment, isUnpaid } from '../../orders.js';
 import { tryAction, actionState, actionError } from '../../shared/action.js';
 import { me } from '../../shared/frame.js';
 import { errorNote, cachedGet } from '../../shared/cache.js';
@@ -103,13 +103,22 @@ const paymentLike = ({ payment }) =>
     : { method: payment?.method, ...(payment?.method === 'provider' && onlinePayment([])) };
 
 /**
+ * The invoice that the order asked for.
+ * @param {Order} order
+ */
+async function invoiceOf({ orderId }) {
+  const invoice = await requestJson('GET', `/v1/orders/${orderId}/invoice`);
+  return invoice ? { title: invoice.title, taxNumber: invoice.taxNumber, email: invoice.email } : undefined;
+}
+
+/**
  * @param {Order} order
  * @param {Quote} quote
  * @param {import('../../../types.js').Coupon} [coupon]
  */
 const placeOrder = (order, quote, coupon) =>
   tryAction(async () => {
-    const { destination, recipient, lines } = order;
+    const { destination, recipient, payer, lines } = order;
     // Goods with an age limit are handed over in person.
     const unreachable = quote.ageRestricted ? undefined : order.unreachable;
     const locker = quote.ageRestricted ? undefined : order.locker;
@@ -128,6 +137,8 @@ const placeOrder = (order, quote, coupon) =>
           payment: paymentLike(order),
           destination,
           recipient,
+          payer,
+          invoice: await invoiceOf(order),
           ...(order.ageConfirmed || quote.ageRestricted ? { ageConfirmed: true } : {}),
           ...(unreachable === 'leave_at_door' ? { unreachable } : {}),
           ...(locker ? { locker: { facilityId: locker.facilityId, size: cellSizeFor(pieces), ifFull: 'ask' } } : {}),
@@ -156,7 +167,7 @@ function offerCard(order, quote) {
   const store = storeNameIn(quote);
   const heading = more.amount > 0 ? texts.dearerStore(store, formatMoney(more)) : texts.nextStore(store);
   return html`<section class="card warn">
-    <h2>${heading}${promiseAt ? html`<small>${texts.expected(formatTime(promiseAt))}</small>` : nothing}</h2>
+    <h2>${heading}${promiseAt ? html`<small>${texts.expected(formatMoment(promiseAt))}</small>` : nothing}</h2>
     ${quote.ageRestricted && !order.ageConfirmed ? html`<p>${texts.nextStoreAge}</p>` : nothing}
     ${lacking.length ? html`<p class="bad">${texts.nextStoreLacks(lacking.join(commonTexts.comma))}</p>` : nothing}
     ${returned ? html`<p>${coupon ? couponTexts.appliesThere(formatMoney(coupon.amount)) : couponTexts.notThere} ${reducedText(coupon, quote)}</p>` : nothing}
@@ -170,8 +181,9 @@ function offerCard(order, quote) {
 /** @param {Order} order */
 export function nextStorePart(order) {
   if (!order.payment || !order.destination) return nothing;
-  // Another store would not apply the subsidy.
-  if (order.programmeId && !order.payment.checkout) return nothing;
+  // The programme's page has its other stores, where the subsidy applies.
+  if (order.programmeId)
+    return html`<a class="button go" href="/resident/shop/#/programmes">${texts.chooseProgrammeStore}</a>`;
   /** @type {Order[] | undefined} */
   const placed = cachedGet(successors(order))?.items;
   if (placed?.[0]) return html`<a class="button go" href="?id=${placed[0].orderId}">${texts.orderedAgain}</a>`;

@@ -32,7 +32,7 @@ export default {
   confirm: sum => `Sim, cancelar por ${sum}`,
 
   paid: 'Pago',
-  kept: 'Retido',
+  kept: 'Custo final',
   back: 'Reembolso',
   nothingTaken: 'Nada foi cobrado.',
   released: sum => `O valor reservado de ${sum} não foi cobrado e foi libertado.`,
@@ -64,6 +64,7 @@ export default {
   dearerStore: (store, sum) => `${store} tem-na por mais ${sum}`,
   notAtThisPrice: 'Nenhuma loja pôde fornecer a encomenda a este preço.',
   nextStoreAge: 'Ao encomendar, confirma que tem 18 anos ou mais. A idade é verificada na entrega.',
+  chooseProgrammeStore: 'Encomendar de novo com o subsídio',
   nextStoreMeans: 'É uma nova encomenda, com pagamento próprio. O primeiro pagamento é devolvido.',
   nextStoreLacks: names => `Não tem ${names}.`,
   orderThere: sum => `Encomendar aí por ${sum}`,

@@ -31,7 +31,7 @@ export default {
   confirm: (/** @type {string} */ sum) => `确认取消，承担 ${sum}`,
 
   paid: '实付',
-  kept: '不退',
+  kept: '实际花费',
   back: '退款',
   nothingTaken: '没有扣款。',
   released: (/** @type {string} */ sum) => `预授权的 ${sum} 没有扣款，已原路解冻。`,
@@ -54,6 +54,7 @@ export default {
   dearerStore: (/** @type {string} */ store, /** @type {string} */ sum) => `${store}有货，贵 ${sum}`,
   notAtThisPrice: '没有门店能按这个价格供货。',
   nextStoreAge: '下单即表示您已年满 18 岁，交货时将核验年龄。',
+  chooseProgrammeStore: '使用补贴重新下单',
   nextStoreMeans: '这是一笔新订单，需要重新支付。原订单的款项会原路退回。',
   nextStoreLacks: (/** @type {string} */ names) => `该店缺货：${names}。`,
   orderThere: (/** @type {string} */ sum) => `换这家店下单 ${sum}`,

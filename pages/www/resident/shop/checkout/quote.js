@@ -36,6 +36,9 @@ const DEBOUNCE_MS = 350;
 /** A quote with less time left than this is replaced. */
 const MIN_QUOTE_LIFE_MS = 60_000;
 
+/** A promised time counts from its quote, so an older one would make the order late from the start. */
+const PROMISE_FRESH_MS = 30_000;
+
 export const quoteState = {
   /** @type {Quote | null} */
   quote: null,
@@ -137,6 +140,22 @@ async function loadQuote() {
   redraw();
 }
 
+/**
+ * The last quote for which a successor was requested.
+ * @type {Quote | null}
+ */
+let refreshed = null;
+
+/** Replaces the quote of an immediate order when its time gets old. It stays on the screen meanwhile. */
+function refreshPromise() {
+  const { quote } = quoteState;
+  if (!quote?.serviceable || basket.window || scope.roundId || quote === refreshed || document.hidden) return;
+  if (now() - Date.parse(quote.createdAt) < PROMISE_FRESH_MS) return;
+  refreshed = quote;
+  quoteState.before ??= quote;
+  loadQuote();
+}
+
 /** Requests a quote if the cart has changed or the quote is about to expire. */
 export function ensureQuote() {
   // All are called, so that they load in parallel.
@@ -151,7 +170,11 @@ export function ensureQuote() {
   const next = JSON.stringify([orderRequest(), orderPoint(), hasMachines(), skipsMachines(quoteState.quote)]);
   const ends = Date.parse(quoteState.quote?.expiresAt ?? '');
   const isOld = ends - now() < MIN_QUOTE_LIFE_MS;
-  if (!orderPoint() || (next === quoteKey && !isOld && !isStale)) return;
+  if (!orderPoint()) return;
+  if (next === quoteKey && !isOld && !isStale) {
+    refreshPromise();
+    return;
+  }
   if (next === quoteKey) quoteState.before ??= quoteState.quote;
   else quoteState.before = null;
   quoteKey = next;
@@ -168,13 +191,13 @@ export function retryQuote() {
   redraw();
 }
 
-/** Whether the new quote costs more than the one that the buyer saw, or arrives over five minutes later. */
+/** Whether the new quote costs more than the one that the buyer saw, or takes over five minutes longer. */
 export function isQuoteWorse() {
   const { quote, before } = quoteState;
   if (!quote?.total || !before?.total) return false;
   return (
     quote.total.amount > before.total.amount ||
-    Date.parse(quote.promiseAt ?? '') - Date.parse(before.promiseAt ?? '') > 5 * 60_000
+    (!basket.window && (quote.promiseSeconds ?? 0) - (before.promiseSeconds ?? 0) > 5 * 60)
   );
 }
 

@@ -23,18 +23,15 @@ let shownDay = '';
 /** Returns the API path of the time slots at the next order's store. */
 function path() {
   const { onlyStoreId = nextGroup()?.storeId } = { ...programmeFields(), ...couponStoreField() };
-  return `/v1/time-slots?lat=${orderPoint()?.lat}&lng=${orderPoint()?.lng}&fulfilment=${basket.fulfilment}${onlyStoreId ? `&onlyStoreId=${onlyStoreId}` : ''}`;
+  const packedFrom = Math.max(0, ...soldOutLines().map(line => Date.parse(supplyOf(line).soldOutUntil ?? '')));
+  return `/v1/time-slots?lat=${orderPoint()?.lat}&lng=${orderPoint()?.lng}&fulfilment=${basket.fulfilment}${onlyStoreId ? `&onlyStoreId=${onlyStoreId}` : ''}${packedFrom ? `&packedFrom=${new Date(packedFrom).toISOString()}` : ''}`;
 }
 
 /** The order's lines that are sold out for today. */
 const soldOutLines = () => orderLines().filter(line => Date.parse(supplyOf(line).soldOutUntil ?? '') > now());
 
-/** @param {Slot} slot */
-const hasAllGoods = ({ start }) =>
-  soldOutLines().every(line => Date.parse(supplyOf(line).soldOutUntil ?? '') <= Date.parse(start));
-
 /** @param {Slots} response */
-const upcoming = ({ slots }) => slots.filter(slot => Date.parse(slot.start) > now() && hasAllGoods(slot));
+const upcoming = ({ slots }) => slots.filter(slot => Date.parse(slot.start) > now());
 
 /** @param {Slot} slot */
 const hours = ({ start, end }) => `${formatTime(start)}–${formatTime(end)}`;
@@ -68,11 +65,11 @@ export const hasNoCarrier = quote => quote?.reason === 'no_courier' || quote?.re
  */
 export function preselectSlot() {
   const { quote } = quoteState;
-  const needsSlot = basket.window
-    ? !hasAllGoods(basket.window)
-    : soldOutLines().length > 0 || (quote?.serviceable === false && !hasNoCarrier(quote) && isClosedNow());
+  const { window } = basket;
+  const needsSlot =
+    soldOutLines().length > 0 || (!window && quote?.serviceable === false && !hasNoCarrier(quote) && isClosedNow());
   const [first] = needsSlot ? upcoming(cachedGet(path()) ?? { slots: [] }) : [];
-  if (!first) return;
+  if (!first || (window && Date.parse(window.start) >= Date.parse(first.start))) return;
   basket.window = first;
   saveBasket();
 }

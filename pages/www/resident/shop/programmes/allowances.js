@@ -46,7 +46,7 @@ export const storeKey = ({ programmeId }) => `store of ${programmeId}`;
  * @returns {string | undefined}
  */
 const storeOf = allowance =>
-  [loadStored(storeKey(allowance)), ...basket.lines.map(line => line.storeId)].find(id =>
+  [!scope.roundId && loadStored(storeKey(allowance)), ...basket.lines.map(line => line.storeId)].find(id =>
     allowance.storeIds.includes(id),
   );
 
@@ -62,7 +62,7 @@ function sameGoodsPath(allowance) {
   const others = basket.lines.filter(
     line => line.storeId && !line.isPinned && !allowance.storeIds.includes(line.storeId),
   );
-  return others.length && storeOf(allowance) && point()
+  return others.length && !scope.roundId && storeOf(allowance) && point()
     ? `/v1/products?${where()}&onlyStoreId=${storeOf(allowance)}&includeKept=true${sameAsQuery(others.map(itemName))}`
     : '';
 }
@@ -86,14 +86,20 @@ const coveredLines = allowance => basket.lines.filter(line => programmeSku(line,
 
 /** Returns the programme that covers the most cart lines. None for a machine, or a round with its own. */
 const closest = () =>
-  (scope.roundId || scope.machineId ? [] : allowances())
+  (scope.hasProgramme || scope.machineId ? [] : allowances())
     .filter(each => coveredLines(each).length && storeOf(each))
     .sort((one, other) => coveredLines(other).length - coveredLines(one).length)[0];
 
 let isDeclined = false;
 
 /** The programme that the next order is placed under. */
-export const chosenProgramme = () => (isDeclined ? undefined : closest());
+export const chosenProgramme = () => (isDeclined || blockingLines().length ? undefined : closest());
+
+/** The lines of a round that keep its order from the programme. A round's cart is never divided into two orders. */
+function blockingLines() {
+  const allowance = scope.roundId && closest();
+  return allowance ? basket.lines.filter(line => !programmeSku(line, allowance)) : [];
+}
 
 /** @param {Allowance} allowance */
 export const goodsAmountOf = allowance =>
@@ -107,7 +113,7 @@ export function cartSubsidy() {
 
 /** Whether it is still unknown how the cart splits into orders. */
 export const isLoadingProgrammes = () =>
-  !scope.roundId &&
+  (!scope.roundId || Boolean(me.id)) &&
   [allowancesPath(), ...allowances().map(sameGoodsPath)].some(path => path && !cachedGet(path) && !loadErrorOf(path));
 
 /** A programme's goods are ordered first, and on their own. */
@@ -146,6 +152,8 @@ export function programmeFields() {
 export function programmeChoice() {
   const allowance = closest();
   if (!allowance) return nothing;
+  const others = blockingLines().map(nameOf).join(commonTexts.comma);
+  if (others) return html`<p class="note"><span>${texts.onlyWithout(programmeName(allowance), others)}</span></p>`;
   return html`<label class="tick"
     ><input
       type="checkbox"

@@ -22,6 +22,7 @@ export default {
   store: 'Store',
   noGoods: 'This store has none of the items now.',
   use: name => `Order under “${name}”`,
+  onlyWithout: (name, goods) => `This order is at the full price. To use ${name}, remove ${goods}.`,
   needsProgramme: (goods, name) =>
     `Without “${name}”, no store can include ${goods} in this order. Tick “${name}”, or remove the item.`,
   lessSubsidy: 'Items less subsidy',

@@ -23,6 +23,7 @@ export default {
   store: 'Loja',
   noGoods: 'Esta loja não tem estes artigos de momento.',
   use: name => `Encomendar com «${name}»`,
+  onlyWithout: (name, goods) => `Esta encomenda tem o preço normal. Para usar ${name}, retire ${goods}.`,
   needsProgramme: (goods, name) =>
     `Sem «${name}», nenhuma loja inclui ${goods} nesta encomenda. Assinale «${name}» ou remova o artigo.`,
   lessSubsidy: 'Artigos menos subsídio',

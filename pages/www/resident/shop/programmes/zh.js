@@ -20,6 +20,8 @@ export default {
   store: '门店',
   noGoods: '这家门店暂时没有这些商品。',
   use: (/** @type {string} */ name) => `按“${name}”下单`,
+  onlyWithout: (/** @type {string} */ name, /** @type {string} */ goods) =>
+    `本单按原价结算。如需使用“${name}”，请先移除${goods}。`,
   needsProgramme: (/** @type {string} */ goods, /** @type {string} */ name) =>
     `不按“${name}”下单，本单就买不到${goods}。请勾选“${name}”，或移除该商品。`,
   lessSubsidy: '商品减补贴',

@@ -41,6 +41,33 @@ class CounterJourneyIT extends Journey {
     }
 
     @Test
+    void collectsLessAtTheDoorIfAnItemOfAPhoneOrderIsMissing() {
+        UUID orderId =
+                UUID.fromString(api.as(store).post("/v1/orders", counter()).text("/orderId"));
+        published.await("order.authorised.v1", orderId);
+        var tea = line(1, "tea", 2, "as_ordered", 650);
+        var change = offerAccepted(orderId, UUID.randomUUID(), List.of(tea, line(2, "water", 1, "reduced", 200)));
+        change.putAll(Map.of("automatic", true, "changedAt", secondsFromNow(1), "storeTotal", yuan(1500)));
+        var water = without(line(2, "water", 6, "as_ordered", 200), "outcome");
+
+        sendStoreEvent(
+                "store.counter_reserved.v1",
+                orderId,
+                counterReserved(orderId, STORE, List.of(without(tea, "outcome"), water), yuan(2500)));
+        sendStoreEvent("store.offer_accepted.v1", orderId, change);
+
+        JsonNode changed = published.await(
+                "order.accepted.v1",
+                event -> event.path("subject").asString().equals(orderId.toString())
+                        && event.path("data").has("changedAt"));
+        assertThat(changed.at("/data/collect/amount/amount").asLong()).isEqualTo(1900);
+        assertThat(api.as(store)
+                        .post("/v1/orders/" + orderId + "/pass-on", Map.of("reason", "store_too_busy"))
+                        .status())
+                .isEqualTo(409);
+    }
+
+    @Test
     void deliversACounterOrderAfterItsStockIsReserved() {
         ApiResponse placed = api.as(store).post("/v1/orders", counter());
         UUID orderId = UUID.fromString(placed.text("/orderId"));

@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
 class RankingConfiguration {
 
     @Bean
-    Ranking ranking(CourierArrivals couriers, TravelTimes travelTimes) {
-        return new Ranking(couriers, travelTimes);
+    Ranking ranking(CourierArrivals couriers, TravelTimes travelTimes, StoreSettings settings) {
+        return new Ranking(couriers, travelTimes, settings.handOverTime());
     }
 
     @Bean

@@ -26,6 +26,8 @@ import org.springframework.validation.annotation.Validated;
 /// @param closeOnHolidays Whether new stores and new delivery hours close on the city's holidays by default.
 ///     If it is not set, they do so everywhere but in China.
 /// @param answerAlertWithin How long a store has to respond if its page is closed and its staff are sent an alert.
+/// @param handOverTime What a delivery's promise allows for accepting the order, and for handing the bag to its carrier
+///     and to its recipient.
 @Validated
 @ConfigurationProperties("yike.store")
 public record StoreSettings(
@@ -41,7 +43,8 @@ public record StoreSettings(
         @DefaultValue("true") boolean needsCourier,
         @DefaultValue("10m") Duration lastStoreWait,
         @Nullable Boolean closeOnHolidays,
-        @DefaultValue("4m") Duration answerAlertWithin) {
+        @DefaultValue("4m") Duration answerAlertWithin,
+        @DefaultValue("90s") Duration handOverTime) {
 
     /// Chinese shops trade on public holidays.
     public boolean closesOnHolidaysIn(CityFacts city) {

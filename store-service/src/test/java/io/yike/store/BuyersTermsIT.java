@@ -197,6 +197,26 @@ class BuyersTermsIT {
                 .isEqualTo(1_200);
     }
 
+    @Test
+    void aStoreCanRemoveMissingGoodsFromItsPhoneOrder() {
+        UUID store = city.store("Store", 200);
+        city.stock(store, "milk", 5);
+        city.stock(store, "bread", 1);
+        UUID order = UUID.randomUUID();
+        var placed = city.placed(order, List.of(city.line(1, "milk", 2, true), city.line(2, "bread", 3, true)));
+        placed.putAll(Map.of("kind", "counter", "storeId", store));
+        city.sendEvent("order.placed.v1", order, 1, placed);
+        city.authorise(order, clock.instant().plusSeconds(600));
+        String offer = "/v1/offers/"
+                + city.awaitRouting(order, "accepted").path("offerId").asString();
+
+        assertThat(accept(store, offer, Map.of("line", 1, "quantity", 0)).text("/acceptedLines/0/outcome"))
+                .isEqualTo("dropped");
+        assertThat(accept(store, offer, Map.of("line", 2, "quantity", 1)).text("/acceptedLines/1/outcome"))
+                .isEqualTo("reduced");
+        assertThat(city.stockOf(store, "milk")).startsWith("0/0/");
+    }
+
     /// The store accepts the order, and finds while packing that the milk is missing.
     @Test
     void aStoreCanRemoveMissingGoodsUntilTheOrderIsReady() {

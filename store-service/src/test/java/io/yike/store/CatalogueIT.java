@@ -66,6 +66,39 @@ class CatalogueIT {
     }
 
     @Test
+    void aNeighbourhoodListsFewOfAStoresManyCategories() {
+        UUID store = city.store("Store", 200);
+        for (int number = 0; number < 30; number++) {
+            add(store, "item" + number, "Item " + number, "Shelf " + number);
+        }
+        index.catchUp();
+
+        assertThat(products("").json().path("categories")).hasSize(16);
+        assertThat(products("&onlyStoreId=" + store).json().path("categories")).hasSize(30);
+    }
+
+    @Test
+    void anItemWithoutASizeIsNoSizeOfAnother() {
+        UUID store = city.store("Store", 200);
+        add(store, "tube", "Hand cream 50 g", "Care");
+        add(store, "sample", "Hand cream", "Care");
+        index.catchUp();
+
+        assertThat(products("").json().path("items"))
+                .hasSize(2)
+                .allSatisfy(product -> assertThat(product.path("sizes")).hasSize(1));
+    }
+
+    private void add(UUID store, String sku, String name, String category) {
+        var item = Map.of(
+                "name", name, "category", category, "onHand", 5, "price", Map.of("amount", 100, "currency", "CNY"));
+        assertThat(city.pos(store)
+                        .put("/v1/stores/" + store + "/items/" + sku, item)
+                        .status())
+                .isBetween(200, 201);
+    }
+
+    @Test
     void groupsSizesAndSortsMergedCategoriesLikeAShop() {
         stocked(city.store("Store", 200));
 

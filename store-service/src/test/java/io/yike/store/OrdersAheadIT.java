@@ -48,6 +48,9 @@ class OrdersAheadIT {
     @Autowired
     private JdbcClient jdbc;
 
+    @Autowired
+    private PublishedEvents published;
+
     private StoreFixtures city;
     private UUID store;
     private String path;
@@ -78,6 +81,22 @@ class OrdersAheadIT {
         UUID takenInARace = hold(Map.of());
         advanceTo(start.minus(Duration.ofMinutes(14)));
         List.of(first, second, takenInARace).forEach(order -> city.awaitOffer(order, store));
+    }
+
+    @Test
+    void publishesWhichStoreHoldsAPickup() {
+        UUID order = hold(Map.of("fulfilment", "pickup"));
+
+        assertThat(published
+                        .await("store.pickup_held.v1", order)
+                        .at("/data/storeName")
+                        .asString())
+                .isEqualTo("Grocer");
+    }
+
+    @Test
+    void listsNoSlotThatMustBePackedBeforeTheGoodsAreBack() {
+        assertThat(slots("&packedFrom=" + start).getFirst()).isEqualTo(start.plus(SLOT));
     }
 
     @Test
@@ -533,9 +552,13 @@ class OrdersAheadIT {
     }
 
     private List<Instant> slots() {
+        return slots("");
+    }
+
+    private List<Instant> slots(String query) {
         Map<String, Object> place = city.point(0);
         return city.operator()
-                .get("/v1/time-slots?lat=" + place.get("lat") + "&lng=" + place.get("lng"))
+                .get("/v1/time-slots?lat=" + place.get("lat") + "&lng=" + place.get("lng") + query)
                 .json()
                 .path("slots")
                 .valueStream()

@@ -154,7 +154,7 @@ class SameGoodsIT {
         sells(far, "a,Zip,,Zips", "b,Long zip,,Zips", "c,Hook,,200004881", "d,Eye,,200004881");
 
         assertThat(products("").path("categories").findValuesAsString("name"))
-                .hasSize(200)
+                .hasSize(16)
                 .contains("Zips")
                 .doesNotContain("200004881");
     }

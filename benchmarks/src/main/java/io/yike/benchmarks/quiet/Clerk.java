@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/// A store's clerk, who accepts each offer after 0 to 5 minutes if it is still open, and then packs the order.
+/// A store's clerk, who accepts each offer after a random time, if it is still open, and then packs the order.
 record Clerk(Day day, Store store) implements Runnable {
 
     @Override
@@ -25,7 +25,7 @@ record Clerk(Day day, Store store) implements Runnable {
             }
             for (JsonNode offer : result.get().path("items")) {
                 if (seen.add(offer.path("id").asString())) {
-                    double delay = random.between(0, Day.SLOWEST_REACTION_MINUTES);
+                    double delay = random.between(0, day.people().slowestAnswerMinutes());
                     day.execute(() -> answer(offer, delay));
                 }
             }

@@ -1,5 +1,6 @@
 package io.yike.benchmarks.quiet;
 
+import io.yike.benchmarks.quiet.People.Shift;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.district.SeededRandom;
 import java.util.HashMap;
@@ -8,18 +9,17 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 
-/// The only courier, who works two shifts and announces the end of each. The courier misses a third of the offers, and
-/// looks at the phone again 1 to 3 minutes later.
+/// A courier, who announces the end of each shift. After missing an offer, the courier looks at the phone again 1 to 3
+/// minutes later.
 final class Courier implements Runnable {
 
-    private static final List<Shift> SHIFTS = List.of(new Shift(20, 60), new Shift(90, 130));
-    private static final double MISSED_SHARE = 1.0 / 3;
     private static final double STEP_MINUTES = 0.15;
 
     private final Day day;
     private final ApiClient api;
     private final Carrier carrier;
     private final SeededRandom random;
+    private final String id;
     private final String path;
 
     /// The minute at which the courier notices an offer, by its id.
@@ -32,29 +32,25 @@ final class Courier implements Runnable {
     private double readsListAt;
     private double leavesStopAt;
 
-    private record Shift(double from, double until) {}
-
-    Courier(Day day) {
+    Courier(Day day, District.Rider rider) {
         this.day = day;
-        this.api = day.district().courier();
+        this.api = rider.api();
+        this.id = rider.id();
         this.carrier = new Carrier(day, api);
         this.random = day.random("courier");
-        this.path = "/v1/couriers/" + day.district().courierId();
+        this.path = "/v1/couriers/" + id;
     }
 
-    /// Whether the courier is on shift at this minute, and still is when an order placed then can be packed.
-    static boolean canServeOrderAt(double minute) {
-        return SHIFTS.stream()
-                .anyMatch(shift -> shift.from() <= minute && minute + District.PACKING_MINUTES <= shift.until());
-    }
-
-    String summary() {
-        return "The courier got " + offers.get() + " offers and missed " + missed.get() + ".";
+    static String summary(List<Courier> couriers) {
+        return "Couriers got %d offers and missed %d."
+                .formatted(
+                        couriers.stream().mapToInt(each -> each.offers.get()).sum(),
+                        couriers.stream().mapToInt(each -> each.missed.get()).sum());
     }
 
     @Override
     public void run() {
-        for (Shift shift : SHIFTS) {
+        for (Shift shift : day.people().shifts()) {
             day.clock().passUntil(shift.from());
             day.tryPost(api, path + "/shift/start?until=" + day.clock().instantOf(shift.until()));
             day.note("the courier starts a shift");
@@ -69,7 +65,7 @@ final class Courier implements Runnable {
             double now = day.clock().now();
             place = place.towards(target, now - movedAt);
             movedAt = now;
-            JsonNode task = carrier.report(day.district().courierId(), place, true);
+            JsonNode task = carrier.report(id, place, true);
             String kind = task.path("kind").asString();
             if (kind.equals("offer")) {
                 answer(task.path("offer").path("offerId").asString(), now);
@@ -93,7 +89,7 @@ final class Courier implements Runnable {
 
     private double drawNoticeTime(double now) {
         offers.incrementAndGet();
-        if (!random.chance(MISSED_SHARE)) {
+        if (!random.chance(day.people().missedShare())) {
             return now;
         }
         missed.incrementAndGet();
@@ -109,8 +105,8 @@ final class Courier implements Runnable {
         readsListAt = now + 1;
         JsonNode open = day.get(api, path + "/open-deliveries").path("items");
         if (!open.isEmpty()) {
-            String id = open.path(0).path("deliveryId").asString();
-            if (day.tryPost(api, path + "/open-deliveries/" + id + "/take")) {
+            String deliveryId = open.path(0).path("deliveryId").asString();
+            if (day.tryPost(api, path + "/open-deliveries/" + deliveryId + "/take")) {
                 day.note("the courier takes a delivery from the list");
             }
         }

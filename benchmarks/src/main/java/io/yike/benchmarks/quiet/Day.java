@@ -13,10 +13,11 @@ import tools.jackson.databind.JsonNode;
 /// What the simulated people share: the district, the clock, the seed and the log.
 ///
 /// @param failure completes with the first exception of a person, which ends the day
-record Day(District district, DayClock clock, long seed, PrintWriter log, CompletableFuture<Void> failure)
+record Day(
+        District district, People people, DayClock clock, long seed, PrintWriter log, CompletableFuture<Void> failure)
         implements Executor {
 
-    /// The longest time that a clerk or a resident takes to react to a notification.
+    /// The longest time that a resident takes to react to a notification.
     static final double SLOWEST_REACTION_MINUTES = 5;
 
     SeededRandom random(String name) {

@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// The three stores and the courier, with the API clients of all parties.
+/// The three stores and the couriers, with the API clients of all parties.
 ///
 /// @param buyers the platform through which the residents order
-record District(List<Store> stores, String courierId, ApiClient courier, ApiClient buyers) {
+record District(List<Store> stores, List<Rider> couriers, ApiClient buyers) {
+
+    /// A registered courier, with the API client of their phone.
+    record Rider(String id, ApiClient api) {}
 
     /// The product that every store sells.
     static final String COMMON_SKU = "water";
@@ -25,21 +29,20 @@ record District(List<Store> stores, String courierId, ApiClient courier, ApiClie
 
     private static final int REACH_METRES = 2000;
 
-    /// Registers the stores and the courier. The grocer has chosen to deliver single orders.
-    static District register(Connection connection, StackAddresses addresses) {
+    /// Registers the stores and the couriers. The grocer has chosen to deliver single orders.
+    static District register(Connection connection, StackAddresses addresses, int courierCount) {
         ApiClient operator = new ApiClient(connection, addresses.operator());
         List<Store> stores = List.of(
                 registerStore(connection, operator, "Grocer", new Place(-300, 100), "rice", true),
                 registerStore(connection, operator, "Bakery", new Place(250, 200), "bread", false),
                 registerStore(connection, operator, "Hardware", new Place(50, -300), "batteries", false));
-        String courierId = create(operator, "/v1/couriers", Map.of("name", "Courier", "capacity", 3))
-                .path("courierId")
-                .asString();
-        return new District(
-                stores,
-                courierId,
-                createClient(connection, operator, "courier", courierId),
-                new ApiClient(connection, addresses.platform()));
+        List<Rider> couriers = IntStream.range(0, courierCount)
+                .mapToObj(_ -> create(operator, "/v1/couriers", Map.of("name", "Courier", "capacity", 3))
+                        .path("courierId")
+                        .asString())
+                .map(id -> new Rider(id, createClient(connection, operator, "courier", id)))
+                .toList();
+        return new District(stores, couriers, new ApiClient(connection, addresses.platform()));
     }
 
     private static Store registerStore(

@@ -1,11 +1,21 @@
 package io.yike.benchmarks.quiet;
 
+import org.jspecify.annotations.Nullable;
+
 /// What became of one resident's order.
 ///
 /// @param deliveryRefusal why delivery was refused; empty if it was offered
 /// @param detail how the order was completed, or the reason why it was refused or failed
 /// @param hadNoCarrier whether it was taken for delivery although neither the courier nor a store could deliver it
-record Outcome(int resident, double minute, String deliveryRefusal, Kind kind, String detail, boolean hadNoCarrier) {
+/// @param minutesLate how long after the time of its quote it was handed over; null unless it was delivered
+record Outcome(
+        int resident,
+        double minute,
+        String deliveryRefusal,
+        Kind kind,
+        String detail,
+        boolean hadNoCarrier,
+        @Nullable Double minutesLate) {
 
     enum Kind {
         REFUSED,

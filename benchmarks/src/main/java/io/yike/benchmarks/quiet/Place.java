@@ -13,7 +13,9 @@ record Place(double east, double north) {
 
     static final Place CENTRE = new Place(0, 0);
 
-    private static final Coordinate ORIGIN = new Coordinate(31.2304, 121.4737);
+    /// The centre of an area of the courier supply, because areas do not shrink with the map.
+    private static final Coordinate ORIGIN = new Coordinate(31.23138, 121.47034);
+
     private static final double METRES_PER_LATITUDE = Earth.METRES_PER_DEGREE * DayClock.FACTOR;
     private static final double METRES_PER_LONGITUDE =
             METRES_PER_LATITUDE * Math.cos(Math.toRadians(ORIGIN.latitude()));

@@ -33,6 +33,9 @@ public final class QuietDayBench implements Callable<Integer> {
     @Option(names = "--orders", description = "Fewer orders make a shorter day (default: ${DEFAULT-VALUE}).")
     private int orderCount = FULL_DAY_ORDERS;
 
+    @Option(names = "--prompt", description = "Prompt clerks and twelve couriers, to measure the first promise.")
+    private boolean isPrompt;
+
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
@@ -45,12 +48,19 @@ public final class QuietDayBench implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         try (RunningPlatform platform = RunningPlatform.start(new ScaledSettings(), out);
                 Connection connection = new Connection(platform.addresses().gateways(), Clock.systemUTC())) {
-            District district = District.register(connection, platform.addresses());
-            Day day = new Day(district, new DayClock(), seed, spec.commandLine().getErr(), new CompletableFuture<>());
-            Courier courier = new Courier(day);
-            Report report = new Report(play(day, courier));
+            People people = isPrompt ? People.PROMPT : People.SLOW;
+            District district = District.register(connection, platform.addresses(), people.couriers());
+            Day day = new Day(
+                    district, people, new DayClock(), seed, spec.commandLine().getErr(), new CompletableFuture<>());
+            List<Courier> couriers = district.couriers().stream()
+                    .map(rider -> new Courier(day, rider))
+                    .toList();
+            Report report = new Report(play(day, couriers));
             report.print(out);
-            out.println(courier.summary());
+            if (isPrompt) {
+                report.printPromises(out);
+            }
+            out.println(Courier.summary(couriers));
             out.printf(
                     Locale.ROOT,
                     "The day lasted %.0f simulated minutes.%n",
@@ -60,9 +70,9 @@ public final class QuietDayBench implements Callable<Integer> {
         }
     }
 
-    private List<Outcome> play(Day day, Courier courier) {
+    private List<Outcome> play(Day day, List<Courier> couriers) {
         day.note("the day begins");
-        day.execute(courier);
+        couriers.forEach(day::execute);
         for (Store store : day.district().stores()) {
             day.execute(new Clerk(day, store));
             if (store.delivers()) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The figures of a day.
 record Report(List<Outcome> outcomes) {
@@ -41,6 +42,23 @@ record Report(List<Outcome> outcomes) {
                         each.detail(),
                         each.isKnownFailure() ? "known" : "not known"));
         out.printf(Locale.ROOT, "%.1f %% of the taken orders completed.%n", 100.0 * completed() / Math.max(1, taken()));
+    }
+
+    /// Compares each delivery's handover with the time that its quote promised.
+    void printPromises(PrintWriter out) {
+        List<Double> late = outcomes.stream()
+                .flatMap(each -> Stream.ofNullable(each.minutesLate()))
+                .sorted()
+                .toList();
+        if (!late.isEmpty()) {
+            out.printf(
+                    Locale.ROOT,
+                    "Of %d deliveries, %d came by the promised time, and %d over two minutes later. The median is %+.1f minutes.%n",
+                    late.size(),
+                    late.stream().filter(minutes -> minutes <= 0).count(),
+                    late.stream().filter(minutes -> minutes > 2).count(),
+                    late.get(late.size() / 2));
+        }
     }
 
     private void printGroup(PrintWriter out, String name, Predicate<Outcome> filter, Function<Outcome, String> part) {

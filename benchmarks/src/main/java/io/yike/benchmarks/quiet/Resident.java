@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// A resident who wants one product delivered, and orders a pickup if delivery is refused. After the warning that no
@@ -33,6 +34,7 @@ final class Resident {
     private final double reactionMinutes;
     private String deliveryRefusal = "";
     private boolean hadNoCarrier;
+    private @Nullable Double minutesLate;
 
     Resident(Day day, int number, int ordersOfDay) {
         SeededRandom random = day.random("resident/" + number);
@@ -66,10 +68,9 @@ final class Resident {
             return end(Kind.REFUSED, refused.code());
         }
         JsonNode order = placed.get();
-        double placedAt =
-                day.clock().minuteOf(Instant.parse(order.path("placedAt").asString()));
-        hadNoCarrier = deliveryRefusal.isEmpty() && !Courier.canServeOrderAt(placedAt) && !canAStoreDeliver();
-        return follow("/v1/orders/" + order.path("orderId").asString());
+        double placedAt = minuteOf(order.path("placedAt"));
+        hadNoCarrier = deliveryRefusal.isEmpty() && !day.people().canServeOrderAt(placedAt) && !canAStoreDeliver();
+        return follow("/v1/orders/" + order.path("orderId").asString(), minuteOf(quote.path("promiseAt")));
     }
 
     private boolean canAStoreDeliver() {
@@ -102,12 +103,17 @@ final class Resident {
         return api.post("/v1/orders", UUID.randomUUID().toString(), request, JsonNode.class);
     }
 
-    private Outcome follow(String path) {
+    private Outcome follow(String path, double promisedAt) {
         while (day.clock().now() < ordersAt + LONGEST_ORDER_MINUTES) {
             day.clock().pass(1);
             JsonNode order = day.get(api, path);
             String state = order.path("state").asString();
             if (order.has("endedAt")) {
+                if (state.equals("completed") && !isPickup(order)) {
+                    minutesLate = minuteOf(order.path("endedAt")) - promisedAt;
+                    day.note("the delivery of resident %d came %+.1f minutes after its promise"
+                            .formatted(number, minutesLate));
+                }
                 return state.equals("completed")
                         ? end(Kind.COMPLETED, wayOf(order))
                         : end(Kind.FAILED, order.path("reason").asString(state));
@@ -120,6 +126,10 @@ final class Resident {
         return end(Kind.FAILED, "still open");
     }
 
+    private double minuteOf(JsonNode time) {
+        return day.clock().minuteOf(Instant.parse(time.asString()));
+    }
+
     private static boolean isPickup(JsonNode order) {
         return order.path("fulfilment").asString().equals("pickup");
     }
@@ -128,8 +138,7 @@ final class Resident {
         JsonNode warnedAt = order.path("delivery").path("courierWantedAt");
         return order.path("canChangeToPickup").asBoolean(false)
                 && warnedAt.isString()
-                && day.clock().minuteOf(Instant.parse(warnedAt.asString())) + reactionMinutes
-                        <= day.clock().now();
+                && minuteOf(warnedAt) + reactionMinutes <= day.clock().now();
     }
 
     private void collect(String path, Store store) {
@@ -147,6 +156,6 @@ final class Resident {
 
     private Outcome end(Kind kind, String detail) {
         day.note("order of resident " + number + ": " + kind + ", " + detail);
-        return new Outcome(number, ordersAt, deliveryRefusal, kind, detail, hadNoCarrier);
+        return new Outcome(number, ordersAt, deliveryRefusal, kind, detail, hadNoCarrier, minutesLate);
     }
 }

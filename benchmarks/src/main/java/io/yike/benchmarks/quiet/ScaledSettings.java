@@ -29,6 +29,7 @@ final class ScaledSettings implements StackOverrides {
             Map.entry("yike.store.answer-within", "60s"),
             Map.entry("yike.store.last-store-wait", "10m"),
             Map.entry("yike.store.courier-when-silent", "300s"),
+            Map.entry("yike.store.hand-over-time", "90s"),
             Map.entry("yike.dispatch.unreachable-after", "5m"),
             Map.entry("yike.dispatch.positions.fresh-for", "2m"),
             Map.entry("yike.dispatch.offers.answer-within", "20s"),

@@ -101,7 +101,7 @@ public final class AssortmentBench implements Callable<Integer> {
                 i -> products.search(all.get(i % all.size()).sku(), PAGE));
         printTimes(out, "browse", reducedRounds, _ -> {
             products.browse(PAGE);
-            products.categories();
+            products.categories(false);
         });
         out.printf("The first search analyses the names and took %,.0f ms.%n", first);
         printIndependentStores(out, queries);
@@ -119,12 +119,12 @@ public final class AssortmentBench implements Callable<Integer> {
                 itemsPerStore);
         printTimes(out, "first page", rounds, _ -> {
             products.popular(shop.orderCounts(), PAGE);
-            products.categories();
+            products.categories(false);
             products.hasSpecials();
         });
         printTimes(out, "browse", rounds, _ -> {
             products.browse(PAGE);
-            products.categories();
+            products.categories(false);
         });
         printTimes(
                 out,

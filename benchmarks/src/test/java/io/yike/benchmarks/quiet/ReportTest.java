@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class ReportTest {
 
-    private static final Outcome REFUSED = new Outcome(1, 5, "no_courier", Kind.REFUSED, "store_busy", false);
-    private static final Outcome UNFORESEEN = new Outcome(2, 30, "", Kind.FAILED, "no_courier", false);
-    private static final Outcome FORESEEN = new Outcome(3, 70, "", Kind.FAILED, "no_courier", true);
+    private static final Outcome REFUSED = new Outcome(1, 5, "no_courier", Kind.REFUSED, "store_busy", false, null);
+    private static final Outcome UNFORESEEN = new Outcome(2, 30, "", Kind.FAILED, "no_courier", false, null);
+    private static final Outcome FORESEEN = new Outcome(3, 70, "", Kind.FAILED, "no_courier", true, null);
 
     @Test
     void allowsOneUnforeseenFailureInAHundredTakenOrders() {
@@ -40,7 +40,8 @@ class ReportTest {
 
     private static Report report(int completed, Outcome... others) {
         List<Outcome> outcomes = new ArrayList<>(List.of(others));
-        outcomes.addAll(Collections.nCopies(completed, new Outcome(4, 0, "", Kind.COMPLETED, "delivered", false)));
+        outcomes.addAll(
+                Collections.nCopies(completed, new Outcome(4, 0, "", Kind.COMPLETED, "delivered", false, null)));
         return new Report(outcomes);
     }
 }

@@ -83,8 +83,8 @@ record DemoVariables(
             variables.put("YIKE_PAGES_HELP_PHONE", "+8619900700000");
         }
         if (Set.of(Service.STORE, Service.DISPATCH, Service.RECYCLING).contains(service)) {
-            // A courier's app draws the route, so its distance and pay must follow the same streets.
-            variables.put("YIKE_ROUTING_ENGINE", service == Service.DISPATCH ? "streets" : "built-in");
+            // A courier's app draws the route, so the promise, the distance and the pay must follow the same streets.
+            variables.put("YIKE_ROUTING_ENGINE", service == Service.RECYCLING ? "built-in" : "streets");
         }
         if (service.takesPayments()) {
             variables.put(

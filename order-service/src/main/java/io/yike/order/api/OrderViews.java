@@ -41,6 +41,7 @@ import io.yike.order.ordering.domain.Offer;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState.Offered;
 import io.yike.order.ordering.domain.PassingOn;
+import io.yike.order.ordering.domain.PickupPlaces;
 import io.yike.order.ordering.domain.TestRun;
 import io.yike.order.payments.Payments;
 import io.yike.order.payments.domain.Payment;
@@ -254,6 +255,7 @@ class OrderViews {
                         .unattended(acceptance.unattended())
                         .promiseAt(WireValues.time(acceptance.promiseAt()))
                         .agreedPromiseAt(WireValues.time(acceptance.agreedPromiseAt())));
+        PickupPlaces.of(order).map(Wire::place).ifPresent(view::pickupPlace);
         ExpectedArrival.of(order)
                 .ifPresent(arrival -> view.expectedAt(WireValues.time(arrival.at()))
                         .delayed(arrival.delayed() ? Boolean.TRUE : null));

@@ -27,6 +27,7 @@ import io.yike.order.ordering.domain.ExpectedArrival;
 import io.yike.order.ordering.domain.LockerCell;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.ordering.domain.PickupPlaces;
 import io.yike.order.pickup.PickupCode;
 import io.yike.order.pickup.PickupCodes;
 import io.yike.order.quoting.domain.Fulfilment;
@@ -135,6 +136,9 @@ class TrackingLookupController implements TrackingLinksApi {
     }
 
     private void addPickup(TrackedOrderJson view, Order order) {
+        if (!(order.state() instanceof OrderState.Ended)) {
+            PickupPlaces.of(order).map(Wire::place).ifPresent(view::pickupPlace);
+        }
         if (!(order.state() instanceof OrderState.UnderWay underWay)) {
             return;
         }

@@ -17,6 +17,7 @@ import io.yike.contracts.event.OrderCompleted;
 import io.yike.contracts.event.OrderLockerChoiceWanted;
 import io.yike.contracts.event.OrderOffered;
 import io.yike.contracts.event.OrderPassedOn;
+import io.yike.contracts.event.OrderPickupMoved;
 import io.yike.contracts.event.OrderPlaced;
 import io.yike.contracts.event.OrderPostponed;
 import io.yike.contracts.event.OrderReady;
@@ -41,6 +42,8 @@ import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.ordering.domain.OrderStatus;
 import io.yike.order.ordering.domain.OwnDelivery;
+import io.yike.order.ordering.domain.PickupPlace;
+import io.yike.order.ordering.domain.PickupPlaces;
 import io.yike.order.ordering.domain.ProgrammeOrders;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.quoting.domain.Fulfilment;
@@ -88,11 +91,16 @@ final class Announcements {
                 new Payload(OrderAccepted.TYPE, accepted(order, accepted.acceptance()));
             case OrderEvent.Repacked repacked ->
                 new Payload(OrderAccepted.TYPE, accepted(order, repacked.acceptance()));
-            case OrderEvent.Ready ready ->
-                new Payload(
-                        OrderReady.TYPE,
-                        new OrderReady(id, ready.storeId(), ready.readyAt())
-                                .roundId(order.agreement().roundId()));
+            case OrderEvent.Ready ready -> new Payload(OrderReady.TYPE, ready(order, ready));
+            // store-service publishes a store's new address itself.
+            case OrderEvent.PickupMoved(var at, var _, PickupPlace store) ->
+                store == null
+                        ? null
+                        : new Payload(
+                                OrderPickupMoved.TYPE,
+                                new OrderPickupMoved(id, Objects.requireNonNull(store.name()), at)
+                                        .placeSecondName(store.secondName())
+                                        .window(windowOrNull(order.window())));
             case OrderEvent.Completed completed ->
                 new Payload(
                         OrderCompleted.TYPE,
@@ -169,6 +177,16 @@ final class Announcements {
                     OrderEvent.HoursChanged _,
                     OrderEvent.Delivering _ -> null;
         };
+    }
+
+    private static OrderReady ready(Order order, OrderEvent.Ready event) {
+        OrderReady ready = new OrderReady(order.id(), event.storeId(), event.readyAt())
+                .roundId(order.agreement().roundId());
+        return PickupPlaces.of(order)
+                .map(place -> ready.placeName(place.name())
+                        .placeSecondName(place.secondName())
+                        .window(windowOrNull(order.window())))
+                .orElse(ready);
     }
 
     private static io.yike.contracts.event.NextStore nextStore(Order order, NextStore store) {

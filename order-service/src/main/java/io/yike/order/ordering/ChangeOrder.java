@@ -34,6 +34,9 @@ public class ChangeOrder {
     private Decision apply(Order before, Decision decision) {
         return switch (decision) {
             case Decision.Changed(Order order, var events) -> {
+                if (events.isEmpty() && !order.agreement().equals(before.agreement())) {
+                    orders.replaceAgreement(order.id(), order.agreement());
+                }
                 Order saved = orders.save(order, events);
                 followUp.follow(before.state(), saved, events);
                 yield Collecting.confirmHandOver(saved) instanceof Decision.Changed handedOver

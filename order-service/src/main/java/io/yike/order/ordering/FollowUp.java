@@ -141,6 +141,7 @@ class FollowUp {
                     OrderEvent.OfferExpired _,
                     OrderEvent.PickupReminded _,
                     OrderEvent.Redirected _,
+                    OrderEvent.PickupMoved _,
                     OrderEvent.LockerChoiceWanted _,
                     OrderEvent.PickupCodeReissued _ -> {
                 // These events affect no deadline and no payment.

@@ -117,6 +117,7 @@ class OrderMeters {
                     OrderEvent.PickupReminded _,
                     OrderEvent.Redirected _,
                     OrderEvent.Postponed _,
+                    OrderEvent.PickupMoved _,
                     OrderEvent.PassedOn _,
                     OrderEvent.PaidOtherwise _,
                     OrderEvent.HoursChanged _,

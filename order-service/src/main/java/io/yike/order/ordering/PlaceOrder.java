@@ -12,6 +12,7 @@ import io.yike.order.ordering.domain.Line;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.ordering.domain.PickupPlace;
 import io.yike.order.ordering.domain.QuotedTerms;
 import io.yike.order.ordering.domain.SettlementTerms;
 import io.yike.order.payments.BeginPayment;
@@ -173,6 +174,7 @@ public class PlaceOrder {
                 .with(rates, new SettlementTerms(tariff, terms.currentCommission()))
                 .with(payeeRules.namedStore(draft, quote))
                 .with(quoted);
+        agreement = quotedPickupPlace(draft, quote).map(agreement::with).orElse(agreement);
         agreement =
                 quote.flatMap(Quote::findChainId).map(agreement::withinChain).orElse(agreement);
         if (draft.payBy() == PaymentMethod.CASH
@@ -187,6 +189,19 @@ public class PlaceOrder {
                 agreement,
                 total.isZero() ? PaymentMethod.NOTHING : draft.payBy(),
                 now);
+    }
+
+    /// The quote of a pickup names its store, so the buyer counts on it. A round has set its own place already.
+    private static Optional<PickupPlace> quotedPickupPlace(OrderDraft draft, Optional<Quote> quote) {
+        QuotedStore store = quote.flatMap(Quote::findStore).orElse(null);
+        String name = store == null ? null : store.name();
+        return store == null
+                        || name == null
+                        || draft.basket().fulfilment() != Fulfilment.PICKUP
+                        || draft.agreement().testRun() != null
+                        || draft.agreement().pickupPlace() != null
+                ? Optional.empty()
+                : Optional.of(PickupPlace.first(store.id(), name, store.secondName(), null));
     }
 
     /// A quote at store prices shows one store's items, so the buyer has chosen those.

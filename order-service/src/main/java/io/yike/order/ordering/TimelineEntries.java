@@ -8,6 +8,7 @@ import io.yike.order.ordering.domain.Ending;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Offer;
 import io.yike.order.ordering.domain.OrderEvent;
+import io.yike.order.ordering.domain.PickupPlace;
 import io.yike.order.ordering.domain.Refund;
 import io.yike.order.tracking.TimelineEntry;
 import java.util.UUID;
@@ -74,6 +75,11 @@ final class TimelineEntries {
                 entry("order.redirected", event)
                         .with("reason", "round_postponed")
                         .with("promiseAt", postponed.window().end());
+            case OrderEvent.PickupMoved(var _, var _, PickupPlace store) ->
+                entry("order.redirected", event)
+                        .with("reason", "pickup_moved")
+                        .with("storeName", store == null ? null : store.name())
+                        .with("storeSecondName", store == null ? null : store.secondName());
             case OrderEvent.HoursChanged _ -> entry("order.redirected", event).with("reason", "store_hours_changed");
             case OrderEvent.PaidOtherwise(var _, var _, DeliveryStep step) ->
                 entry("order.redirected", event)

@@ -7,6 +7,7 @@ import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderDraft;
 import io.yike.order.ordering.OrderOption;
 import io.yike.order.ordering.domain.Order;
+import io.yike.order.ordering.domain.PickupPlace;
 import io.yike.order.programmes.ProgrammeRequests;
 import io.yike.order.quoting.domain.BasketRules.BasketInput;
 import io.yike.order.quoting.domain.Fulfilment;
@@ -116,6 +117,16 @@ public class RoundRequests {
             }
 
             @Override
+            public OrderDraft adjust(OrderDraft draft, Instant now) {
+                if (draft.basket().fulfilment() != Fulfilment.PICKUP) {
+                    return draft;
+                }
+                PickupPlace place = placeOf(rounds.find(roundId).orElseThrow().terms());
+                return draft.with(
+                        draft.buyer(), draft.basket(), draft.agreement().with(place));
+            }
+
+            @Override
             public void reserve(Instant now) {
                 requirePlace(rounds.lock(roundId), Objects.requireNonNull(checked), now);
             }
@@ -125,6 +136,14 @@ public class RoundRequests {
                 rounds.join(roundId, order.id());
             }
         };
+    }
+
+    private static PickupPlace placeOf(RoundTerms terms) {
+        String place = terms.place();
+        return place == null
+                ? PickupPlace.first(
+                        terms.storeId(), terms.storeName(), terms.secondNames().storeName(), terms.point())
+                : PickupPlace.first(null, place, terms.secondNames().place(), terms.point());
     }
 
     private void requirePlace(Round locked, OrderDraft draft, Instant now) {

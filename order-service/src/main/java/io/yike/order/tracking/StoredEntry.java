@@ -63,6 +63,7 @@ record StoredEntry(long sequence, Instant placedAt, Map<String, @Nullable Object
         return switch (stored + " " + reason) {
             case "order.redirected changed_to_pickup" -> "order.changed_to_pickup";
             case "order.redirected round_postponed" -> "order.postponed";
+            case "order.redirected pickup_moved" -> "order.pickup_moved";
             case "order.redirected store_hours_changed" -> "order.store_hours_changed";
             case "order.redirected paid_otherwise" -> "order.payment_changed";
             case "delivery.returned sent_again" -> "delivery.sent_again";

@@ -122,7 +122,7 @@ class CatalogueController implements CatalogueApi {
             page = products.withItems(found.values(), slice);
         } else {
             page = sort.equals("popular") ? products.popular(bestSellers.of(shelves), slice) : products.browse(slice);
-            wire.categories(cursor == null ? categories(all.categories(), shelves) : null)
+            wire.categories(cursor == null ? categories(all.categories(onlyStoreId != null), shelves) : null)
                     .hasSpecials(cursor == null ? Boolean.valueOf(all.hasSpecials()) : null);
         }
         var detailsByItem = details.of(page.products().stream()

@@ -273,8 +273,10 @@ public final class Products {
     public record CountedCategory(Category category, int itemCount) {}
 
     /// Returns the categories that have a product and a name, in display order.
-    public List<CountedCategory> categories() {
-        return ShopCategories.of(shelves);
+    ///
+    /// @param isStorePage whether the buyer has chosen the store, and so gets its many categories
+    public List<CountedCategory> categories(boolean isStorePage) {
+        return ShopCategories.of(shelves, isStorePage);
     }
 
     public boolean hasSpecials() {

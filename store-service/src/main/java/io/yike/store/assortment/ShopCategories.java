@@ -14,11 +14,17 @@ import org.jspecify.annotations.Nullable;
 /// Chooses the categories that a shop lists. If there are too many, the smallest of the stores' own are left out.
 final class ShopCategories {
 
-    private static final int MAX_CATEGORIES = 200;
+    /// The most categories on a store's own page.
+    private static final int MAX_OF_STORE = 200;
+
+    /// A neighbourhood lists the standard categories and this many others, or more if that leaves a short list.
+    private static final int OTHERS_NEARBY = 4;
+
+    private static final int SHORT_LIST = 16;
 
     private ShopCategories() {}
 
-    static List<CountedCategory> of(List<StoreShelf> shelves) {
+    static List<CountedCategory> of(List<StoreShelf> shelves, boolean isStorePage) {
         class Tally {
             int items;
 
@@ -38,6 +44,9 @@ final class ShopCategories {
             });
         }
         Comparator<CountedCategory> shopOrder = Comparator.comparing(CountedCategory::category, Category.SHOP_ORDER);
+        long standard = tallies.values().stream()
+                .filter(tally -> tally.visible != null && tally.visible.isStandard())
+                .count();
         return tallies.values().stream()
                 .flatMap(tally -> Stream.ofNullable(tally.visible)
                         .filter(Category::isReadable)
@@ -46,7 +55,7 @@ final class ShopCategories {
                                 (CountedCategory counted) -> !counted.category().isStandard())
                         .thenComparingInt(counted -> -counted.itemCount())
                         .thenComparing(shopOrder))
-                .limit(MAX_CATEGORIES)
+                .limit(isStorePage ? MAX_OF_STORE : Math.max(SHORT_LIST, standard + OTHERS_NEARBY))
                 .sorted(shopOrder)
                 .toList();
     }

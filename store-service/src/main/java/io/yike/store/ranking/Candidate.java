@@ -3,6 +3,7 @@ package io.yike.store.ranking;
 import io.yike.payments.Money;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param courierSeconds time until a courier (for a pickup: the buyer) reaches the store; null if the store was
 ///     skipped before this was computed
 /// @param travel null without a travel time, and for decisions of earlier releases
-/// @param promiseSeconds max(preparation, courier) + travel
+/// @param promiseSeconds max(preparation, courier), and for a delivery also the travel and the handover
 /// @param passedOver why the store was skipped; null for the other verdicts
 /// @param goods the store's price for the pieces that it has; null if its stock was not checked or lacks a required
 ///     piece
@@ -85,5 +86,11 @@ public record Candidate(
                 reason,
                 goods,
                 missing);
+    }
+
+    /// Returns the time from when the bag and its carrier are both ready until the promise. It is 0 for a pickup.
+    public int deliverySeconds() {
+        return Objects.requireNonNull(promiseSeconds)
+                - Math.max(preparationSeconds, Objects.requireNonNull(courierSeconds));
     }
 }

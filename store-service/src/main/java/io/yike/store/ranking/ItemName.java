@@ -52,9 +52,10 @@ public record ItemName(String product, @Nullable String size, String full) {
                 : stated;
     }
 
-    /// Returns a hash of the name without its size, which the sizes of one product share on every instance.
+    /// Returns a hash of the name without its size, which the sizes of one product share on every instance. An
+    /// item without a size is none of those sizes: nothing says that it is the same goods.
     public long productId() {
-        long id = FNV_OFFSET;
+        long id = size == null ? ~FNV_OFFSET : FNV_OFFSET;
         String folded = Goods.folded(product);
         for (int i = 0; i < folded.length(); i++) {
             id = (id ^ folded.charAt(i)) * FNV_PRIME;

@@ -10,6 +10,7 @@ import io.yike.travel.LocalTravelTimes;
 import io.yike.travel.StraightLineTravelTimes;
 import io.yike.travel.TravelTime;
 import io.yike.travel.TravelTimes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,7 +68,16 @@ public final class Ranking {
     private final TravelTimes travelTimes;
     private final LocalTravelTimes localTravelTimes;
 
+    /// It is the same for every store, so only the candidates include it, and the search does not.
+    private final Duration handOverTime;
+
+    /// Creates a ranking whose promises allow no time for handing over.
     public Ranking(CourierArrivals couriers, TravelTimes travelTimes) {
+        this(couriers, travelTimes, Duration.ZERO);
+    }
+
+    public Ranking(CourierArrivals couriers, TravelTimes travelTimes, Duration handOverTime) {
+        this.handOverTime = handOverTime;
         this.couriers = couriers;
         this.travelTimes = travelTimes;
         this.localTravelTimes = travelTimes instanceof LocalTravelTimes inProcess ? inProcess : STRAIGHT_LINE;
@@ -366,14 +376,15 @@ public final class Ranking {
     public Candidate estimateCandidate(RankingRequest request, IndexedStore indexedStore) {
         StraightLineEstimate estimate = evaluate(request, indexedStore);
         return estimate.withTravelTime(
-                request, travelTimesOf(request, List.of(estimate)).getFirst());
+                request, travelTimesOf(request, List.of(estimate)).getFirst(), handOverTime);
     }
 
     /// Returns the figures of a single store without the external routing engine, which a transaction cannot
     /// wait for.
     public Candidate estimate(RankingRequest request, IndexedStore indexedStore) {
         StraightLineEstimate estimate = evaluate(request, indexedStore);
-        return estimate.withTravelTime(request, localTravelTime(request, indexedStore, estimate.metres()));
+        return estimate.withTravelTime(
+                request, localTravelTime(request, indexedStore, estimate.metres()), handOverTime);
     }
 
     /// Builds the final list of candidates.
@@ -391,7 +402,7 @@ public final class Ranking {
         List<Candidate> tooLate = new ArrayList<>();
         List<TravelTime> times = travelTimesOf(request, qualifying);
         for (int i = 0; i < qualifying.size(); i++) {
-            Candidate candidate = qualifying.get(i).toCandidate(request, times.get(i));
+            Candidate candidate = qualifying.get(i).toCandidate(request, times.get(i), handOverTime);
             (candidate.isEligible() ? eligible : tooLate).add(candidate);
         }
         List<Candidate> passedOver = new ArrayList<>(tooLate);

@@ -7,6 +7,7 @@ import io.yike.store.registering.domain.Reach;
 import io.yike.store.registering.domain.Store;
 import io.yike.travel.StraightLineTravelTimes;
 import io.yike.travel.TravelTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
@@ -91,7 +92,7 @@ record StraightLineEstimate(
                 goods.missing());
     }
 
-    Candidate withTravelTime(RankingRequest request, TravelTime travelTime) {
+    Candidate withTravelTime(RankingRequest request, TravelTime travelTime, Duration handOverTime) {
         Profile profile = store().profile();
         long travel = travelTime.duration().toSeconds();
         long arrival = switch (request.fulfilment()) {
@@ -107,15 +108,15 @@ record StraightLineEstimate(
                 (int) travel,
                 new TravelDetails(travelTime.isByRoad() ? (int) Math.round(travelTime.metres()) : null, (int)
                         (StraightLineTravelTimes.DEFAULTS.millis(metres, request.mode()) / 1_000)),
-                (int) promiseSecondsOf(request, profile, arrival, travel),
+                (int) promiseSecondsOf(request, profile, arrival, travel + handOverTime.toSeconds()),
                 Candidate.Verdict.ELIGIBLE,
                 null,
                 goods.price(),
                 goods.missing());
     }
 
-    Candidate toCandidate(RankingRequest request, TravelTime travelTime) {
-        Candidate candidate = withTravelTime(request, travelTime);
+    Candidate toCandidate(RankingRequest request, TravelTime travelTime, Duration handOverTime) {
+        Candidate candidate = withTravelTime(request, travelTime, handOverTime);
         int promise = Objects.requireNonNull(candidate.promiseSeconds());
         if (request.window() != null
                 && request.now().plusSeconds(promise).isAfter(request.window().end())) {

@@ -1,5 +1,7 @@
 package io.yike.store.routing;
 
+import io.yike.store.registering.Stores;
+import io.yike.store.registering.domain.Store;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState;
 import java.time.Instant;
@@ -15,16 +17,19 @@ import org.springframework.transaction.annotation.Transactional;
 public class AnnounceMove {
 
     private final Routings routings;
+    private final Stores stores;
 
-    AnnounceMove(Routings routings) {
+    AnnounceMove(Routings routings, Stores stores) {
         this.routings = routings;
+        this.stores = stores;
     }
 
     public void announce(UUID orderId, Instant now) {
         Routing routing = routings.lock(orderId).orElse(null);
         UUID storeId = routing == null ? null : storeOf(routing.state());
         if (routing != null && storeId != null) {
-            routings.save(routing, List.of(), List.of(RoutingEvents.moved(orderId, storeId)), now);
+            Store store = stores.find(storeId).orElseThrow();
+            routings.save(routing, List.of(), List.of(RoutingEvents.moved(orderId, store)), now);
         }
     }
 

@@ -278,9 +278,6 @@ public class AnswerOffer {
         if (locked.offer().state() != Offer.State.ACCEPTED) {
             return new AnswerOutcome.Rejected(AnswerRefusal.OFFER_READY);
         }
-        if (locked.routing().order().counterStoreId() != null) {
-            return new AnswerOutcome.Rejected(AnswerRefusal.CHANGE_NOT_PERMITTED);
-        }
         Store store = store(locked.offer().storeId());
         return switch (bag.pack(locked, before, changes, store, now)) {
             case Packing.Invalid(AnswerRefusal refusal, int change) -> new AnswerOutcome.Rejected(refusal, change);

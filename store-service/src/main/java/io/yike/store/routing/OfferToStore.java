@@ -76,7 +76,10 @@ class OfferToStore {
     private void hold(
             Routing routing, Scheduled held, ReserveAtStore.Reserved goods, List<Candidate> candidates, Instant now) {
         UUID orderId = routing.order().id();
-        routings.save(routing.to(held), candidates, List.of(), now);
+        List<PendingEvent> events = routing.order().fulfilment() == RankingRequest.Fulfilment.PICKUP
+                ? List.of(RoutingEvents.pickupHeld(orderId, goods.store(), now))
+                : List.of();
+        routings.save(routing.to(held), candidates, events, now);
         deadlines.set(
                 RoutingDeadlines.WINDOW,
                 orderId.toString(),
@@ -105,7 +108,6 @@ class OfferToStore {
         Instant latest = times.answerBy(order, candidate, isLastStore, now);
         Instant promise = now.plusSeconds(Objects.requireNonNull(candidate.promiseSeconds()));
         RankingRequest.Window window = order.window();
-        boolean pickup = order.fulfilment() == RankingRequest.Fulfilment.PICKUP;
         boolean storeDelivers = order.isDeliveredBy(store, supply, now);
         Offer offer = new Offer(
                 ids.next(),
@@ -118,7 +120,7 @@ class OfferToStore {
                 null,
                 null,
                 storeDelivers ? 0 : Objects.requireNonNull(candidate.courierSeconds()),
-                pickup ? 0 : Objects.requireNonNull(candidate.travelSeconds()),
+                candidate.deliverySeconds(),
                 now,
                 latest.isBefore(routeUntil) ? latest : routeUntil,
                 null,

@@ -90,7 +90,7 @@ public class PassOn {
     }
 
     /// Declines an order that the store holds for a later window. It is stored as a declined offer, so that the store
-    /// is not asked again. No event is published, because no other service knows which store holds the order.
+    /// is not asked again. The search publishes the next store, or that there is none.
     public Declined held(UUID orderId, UUID storeId, DeclineReason reason) {
         Routing routing = routings.lock(orderId).orElse(null);
         if (routing == null

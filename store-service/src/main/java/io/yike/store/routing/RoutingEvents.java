@@ -23,6 +23,7 @@ import io.yike.contracts.event.StoreOfferExtended;
 import io.yike.contracts.event.StoreOfferMade;
 import io.yike.contracts.event.StoreOfferReminded;
 import io.yike.contracts.event.StoreOrderReady;
+import io.yike.contracts.event.StorePickupHeld;
 import io.yike.contracts.event.StoreRoutingFailed;
 import io.yike.store.inventory.domain.Load;
 import io.yike.store.ranking.Candidate;
@@ -72,8 +73,15 @@ final class RoutingEvents {
                         .roundId(roundId));
     }
 
-    static PendingEvent moved(UUID orderId, UUID storeId) {
-        return new PendingEvent(StoreMoved.TYPE, new StoreMoved(orderId, storeId));
+    static PendingEvent pickupHeld(UUID orderId, Store store, Instant now) {
+        return new PendingEvent(
+                StorePickupHeld.TYPE,
+                new StorePickupHeld(orderId, store.id(), store.profile().name(), point(store), now)
+                        .storeSecondName(store.profile().names().secondName()));
+    }
+
+    static PendingEvent moved(UUID orderId, Store store) {
+        return new PendingEvent(StoreMoved.TYPE, new StoreMoved(orderId, store.id()).storePoint(point(store)));
     }
 
     static PendingEvent offerExtended(Offer offer) {

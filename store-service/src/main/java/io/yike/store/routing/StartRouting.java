@@ -186,7 +186,7 @@ public class StartRouting {
                             Map.of()),
                     IndexedStore.empty(store));
             courierSeconds = storeDelivers ? 0 : Objects.requireNonNull(estimate.courierSeconds());
-            travelSeconds = Objects.requireNonNull(estimate.travelSeconds());
+            travelSeconds = estimate.deliverySeconds();
         }
         Offer offer = new Offer(
                 ids.next(),

@@ -2,6 +2,7 @@ package io.yike.store.serviceability;
 
 import io.yike.store.StoreSettings;
 import io.yike.store.indexing.StoreIndex;
+import io.yike.store.ranking.Candidate;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.PassedOverReason;
 import io.yike.store.ranking.Ranking;
@@ -17,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +63,15 @@ class ListTimeSlots {
     /// @param noDelivery why no store does although one is open; otherwise null
     record TimeSlots(boolean asSoonAsPossible, @Nullable PassedOverReason noDelivery, List<Window> slots) {}
 
-    TimeSlots list(Coordinate place, Fulfilment fulfilment, StoreScope scope, @Nullable UUID onlyStoreId) {
+    /// Lists the times.
+    ///
+    /// @param packedFrom when the goods are on sale again; null if they are now
+    TimeSlots list(
+            Coordinate place,
+            Fulfilment fulfilment,
+            StoreScope scope,
+            @Nullable UUID onlyStoreId,
+            @Nullable Instant packedFrom) {
         Instant now = clock.instant();
         Function<@Nullable Window, RankingRequest> requestFor = window -> new RankingRequest(
                 fulfilment, new TreeMap<>(), place, window, now, settings.longestPromise(), Map.of());
@@ -70,10 +80,7 @@ class ListTimeSlots {
         // An estimate may search the street graph, so it is made only for a store that could serve a slot.
         Map<UUID, Instant> earliest = new HashMap<>();
         Function<IndexedStore, Instant> earliestAt = store -> earliest.computeIfAbsent(
-                store.store().id(),
-                _ -> now.plus(CHECKOUT)
-                        .plusSeconds(Objects.requireNonNull(
-                                ranking.estimate(immediateRequest, store).promiseSeconds())));
+                store.store().id(), _ -> earliestStart(ranking.estimate(immediateRequest, store), now, packedFrom));
         List<Window> slots = new ArrayList<>();
         Instant start =
                 Instant.ofEpochSecond(Math.ceilDiv(now.getEpochSecond(), LENGTH.toSeconds()) * LENGTH.toSeconds());
@@ -99,6 +106,15 @@ class ListTimeSlots {
             noDelivery = reason.isNoDelivery() ? reason : noDelivery;
         }
         return new TimeSlots(false, noDelivery, slots);
+    }
+
+    private static Instant earliestStart(Candidate estimate, Instant now, @Nullable Instant packedFrom) {
+        Instant soonest = now.plus(CHECKOUT).plusSeconds(Objects.requireNonNull(estimate.promiseSeconds()));
+        return packedFrom == null
+                ? soonest
+                : Collections.max(List.of(
+                        soonest,
+                        packedFrom.plusSeconds((long) estimate.preparationSeconds() + estimate.deliverySeconds())));
     }
 
     /// Whether the store can serve an order in the slot. For a pickup, it must stay open until the slot ends.

@@ -12,6 +12,7 @@ import io.yike.store.ranking.RankingRequest.Fulfilment;
 import io.yike.store.ranking.StoreScope;
 import io.yike.store.wire.OwnStores;
 import io.yike.store.wire.Wire;
+import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -36,7 +37,8 @@ class TimeSlotsController implements TimeSlotsApi {
             @Nullable FulfilmentJson fulfilment,
             @Nullable UUID onlyStoreId,
             @Nullable Boolean ownStores,
-            @Nullable UUID chainId) {
+            @Nullable UUID chainId,
+            @Nullable OffsetDateTime packedFrom) {
         Caller caller = currentCaller.get();
         caller.require(Role.RESIDENT, Role.AGENT, Role.PLATFORM, Role.OPERATOR, Role.SERVICE);
         if (chainId != null) {
@@ -46,7 +48,8 @@ class TimeSlotsController implements TimeSlotsApi {
                 Wire.datum(datum).toWgs84(lat, lng),
                 fulfilment == null ? Fulfilment.DELIVERY : WireValues.constant(Fulfilment.class, fulfilment.getValue()),
                 StoreScope.of(chainId == null ? OwnStores.chainOf(caller, ownStores) : chainId),
-                onlyStoreId);
+                onlyStoreId,
+                packedFrom == null ? null : packedFrom.toInstant());
         return ResponseEntity.ok(new TimeSlotsJson(
                         found.asSoonAsPossible(),
                         found.slots().stream()

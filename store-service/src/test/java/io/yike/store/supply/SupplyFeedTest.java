@@ -37,7 +37,8 @@ class SupplyFeedTest {
             true,
             Duration.ZERO,
             true,
-            Duration.ofMinutes(4));
+            Duration.ofMinutes(4),
+            Duration.ZERO);
 
     private final MutableClock clock = new MutableClock();
     private final SupplyFeed feed = new SupplyFeed(SETTINGS, clock);

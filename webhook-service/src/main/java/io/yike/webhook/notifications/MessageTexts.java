@@ -113,9 +113,9 @@ public class MessageTexts implements BuiltInTexts {
         }
         Map<String, String> bodyValues = new HashMap<>(values);
         bodyValues.put("time", time(notification.time(), language));
-        bodyValues.put(
-                "clock",
-                DateTimeFormatter.ofPattern(clockPattern(language), locale).format(time));
+        DateTimeFormatter clock = DateTimeFormatter.ofPattern(clockPattern(language), locale);
+        bodyValues.put("clock", clock.format(time));
+        bodyValues.put("until", clock.format(notification.endsAt().atZone(city.zone())));
         String body = LanguageFiles.fill(find(language, key + ".body"), bodyValues);
         return new Text(language, title, body, find(language, "footer"), Map.copyOf(values));
     }

@@ -176,6 +176,17 @@ class MessageTextsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"ORDER_READY", "ORDER_PICKUP_MOVED"})
+    void namesThePlaceAndTheWindowOfAPickup(Moment moment) throws IOException {
+        var window = Map.of("start", "2040-01-05T11:00:00Z", "end", "2040-01-05T11:30:00Z");
+        Notification notification =
+                read(moment, Map.of("placeName", "East gate", "window", window)).orElseThrow();
+
+        assertThat(PORTO.write(notification, "en").body()).contains("at East gate on 5 Jan, 11:00–11:30");
+        assertThat(notification.time()).isEqualTo("2040-01-05T11:00:00Z");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "ORDER_UNFULFILLED, reason, stores_declined, No store accepted",
         "ORDER_UNFULFILLED, reason, no_courier, order it for pickup",
@@ -312,6 +323,7 @@ class MessageTextsTest {
                         "recycling.pickup_booked",
                         "recycling.pickup_changed",
                         "order.unfulfilled",
+                        "order.pickup_moved",
                         "order.ready",
                         "booking.due_soon",
                         "booking.overdue",

@@ -42,6 +42,7 @@ record OrderTable(
             new OrderTable(ORDER, "ledger_journal", "reference = ?", "id"),
             new OrderTable(
                     ORDER, "ledger_entry", "journal_id in (select id from ledger_journal where reference = ?)", null),
+            new OrderTable(ORDER, "ledger_tax", "subject = ?", null),
             new OrderTable(
                     ORDER, "idempotency_key", "operation = 'placeOrder' and body::jsonb ->> 'orderId' = ?", null),
             new OrderTable(STORE, "routing", OF_ORDER, null),

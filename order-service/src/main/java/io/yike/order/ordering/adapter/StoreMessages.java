@@ -8,12 +8,14 @@ import io.yike.contracts.event.ReservedLine;
 import io.yike.contracts.event.StoreCounterReserved;
 import io.yike.contracts.event.StoreHoursChanged;
 import io.yike.contracts.event.StoreLine;
+import io.yike.contracts.event.StoreMoved;
 import io.yike.contracts.event.StoreOfferAccepted;
 import io.yike.contracts.event.StoreOfferDeclined;
 import io.yike.contracts.event.StoreOfferExpired;
 import io.yike.contracts.event.StoreOfferExtended;
 import io.yike.contracts.event.StoreOfferMade;
 import io.yike.contracts.event.StoreOrderReady;
+import io.yike.contracts.event.StorePickupHeld;
 import io.yike.contracts.event.StoreRoutingFailed;
 import io.yike.kit.event.Event;
 import io.yike.kit.event.EventHandler;
@@ -36,6 +38,8 @@ import io.yike.order.ordering.domain.Offer;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.OwnDelivery;
+import io.yike.order.ordering.domain.PickupPlace;
+import io.yike.order.ordering.domain.PickupPlaces;
 import io.yike.order.ordering.domain.StoreAnswer;
 import io.yike.order.quoting.domain.Listing;
 import java.util.List;
@@ -66,6 +70,31 @@ class StoreMessages {
                 StoreOfferMade.class,
                 StoreOfferMade::orderId,
                 (order, event) -> order.offer(offer(event.data())));
+    }
+
+    @Bean
+    EventHandler<StorePickupHeld> onPickupHeld() {
+        return handler(StorePickupHeld.TYPE, StorePickupHeld.class, StorePickupHeld::orderId, (order, event) -> {
+            StorePickupHeld held = event.data();
+            return PickupPlaces.held(
+                    order,
+                    new PickupPlace(
+                            held.storeId(),
+                            held.storeName(),
+                            held.storeSecondName(),
+                            coordinate(held.storePoint()),
+                            held.at(),
+                            null));
+        });
+    }
+
+    @Bean
+    EventHandler<StoreMoved> onStoreMoved() {
+        return handler(StoreMoved.TYPE, StoreMoved.class, StoreMoved::orderId, (order, event) -> {
+            var point = event.data().storePoint();
+            return PickupPlaces.storeMoved(
+                    order, event.data().storeId(), point == null ? null : coordinate(point), event.time());
+        });
     }
 
     @Bean

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param cardAtDoor true if a buyer who chose cash may pay by card instead, and otherwise null
 /// @param coupon null if the order has none
 /// @param chainId the chain whose stores alone may fulfil the order; null for all public stores
+/// @param pickupPlace the place that the buyer was last given; null if none was before a store accepted
 public record Agreement(
         @Nullable Money discount,
         @Nullable Money totalAtMost,
@@ -34,10 +35,11 @@ public record Agreement(
         @Nullable Amendments amendments,
         @Nullable Boolean cardAtDoor,
         @Nullable CouponTerms coupon,
-        @Nullable UUID chainId) {
+        @Nullable UUID chainId,
+        @Nullable PickupPlace pickupPlace) {
 
     public static final Agreement EMPTY =
-            new Agreement(null, null, null, null, null, null, null, null, null, null, null, null, null);
+            new Agreement(null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     public Agreement with(TestRun run) {
         return copy(next -> next.testRun = run);
@@ -70,6 +72,10 @@ public record Agreement(
             next.coupon = terms;
             next.discount = terms.amount();
         });
+    }
+
+    public Agreement with(PickupPlace place) {
+        return copy(next -> next.pickupPlace = place);
     }
 
     public Agreement withinChain(UUID id) {
@@ -144,7 +150,8 @@ public record Agreement(
                 next.amendments,
                 next.cardAtDoor,
                 next.coupon,
-                next.chainId);
+                next.chainId,
+                next.pickupPlace);
     }
 
     /// The components that a copy may replace.
@@ -170,5 +177,7 @@ public record Agreement(
         @Nullable CouponTerms coupon = coupon();
 
         @Nullable UUID chainId = chainId();
+
+        @Nullable PickupPlace pickupPlace = pickupPlace();
     }
 }

@@ -68,7 +68,9 @@ public record CancelTerms(int percentOfGoods, long atMost, Duration laterAtMost)
     }
 
     /// Returns the party that failed to hand the order over or to find a courier, closed its doors, postponed the
-    /// promise, or missed it. The promise is kept if the courier reached the door in time, or if the store packed a
+    /// promise, or missed it. The store that has a pickup order now is not at fault for its change of place.
+    ///
+    /// The promise is kept if the courier reached the door in time, or if the store packed a
     /// pickup order in time.
     private Optional<Fault> findOtherPartyAtFault(Order order, boolean inTransit, Instant now) {
         Delivery delivery = order.delivery();
@@ -81,6 +83,9 @@ public record CancelTerms(int percentOfGoods, long atMost, Duration laterAtMost)
         }
         if (delivery.courierWantedAt() != null && order.fulfilment() == Fulfilment.DELIVERY && !inTransit) {
             return Optional.of(Fault.CARRIER);
+        }
+        if (PickupPlaces.of(order).map(PickupPlace::changedAt).isPresent()) {
+            return Optional.of(Fault.NOBODY);
         }
         Acceptance acceptance = order.state().findAcceptance().orElse(null);
         if (acceptance == null) {

@@ -284,7 +284,8 @@ public record Order(
                         current.acceptance(),
                         answer,
                         bag -> new OrderState.Ready(bag, current.readyAt(), current.closed()));
-            case OrderState.Taken _, OrderState.Ended _ -> ignored();
+            case OrderState.Taken _ -> new Decision.Early("no reservation known yet");
+            case OrderState.Ended _ -> ignored();
         };
     }
 

@@ -28,6 +28,7 @@ public sealed interface OrderEvent {
         return this instanceof ChangedToPickup
                 || this instanceof Postponed
                 || this instanceof PassedOn
+                || this instanceof PickupMoved
                 || this instanceof PaidOtherwise;
     }
 
@@ -108,6 +109,11 @@ public sealed interface OrderEvent {
 
     /// The buyer collects an order that was placed as a delivery.
     record ChangedToPickup(Instant at, Actor actor, UUID storeId) implements OrderEvent {}
+
+    /// The buyer must collect the order at another place.
+    ///
+    /// @param store the other store; null if the same store has a new address
+    record PickupMoved(Instant at, Actor actor, @Nullable PickupPlace store) implements OrderEvent {}
 
     /// The store has moved the order to a later window.
     record Postponed(Instant at, Actor actor, Window window) implements OrderEvent {}

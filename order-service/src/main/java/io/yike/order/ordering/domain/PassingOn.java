@@ -21,6 +21,7 @@ public final class PassingOn {
         Window window = order.window();
         return order.state() instanceof OrderState.Accepted(Acceptance acceptance)
                 && Boolean.TRUE.equals(acceptance.automatic())
+                && order.takenAt() == null
                 && order.agreement().onlyStoreId() == null
                 && !acceptance.isAtUnattendedStore()
                 && !order.isTest()
@@ -41,6 +42,7 @@ public final class PassingOn {
         Agreement amended = order.agreement()
                 .with(order.agreement().quotedTerms().promising(acceptance.agreedPromiseAt()))
                 .with(order.agreement().changes().passedOn(acceptance.storeId()));
+        amended = PickupPlaces.of(order).map(amended::with).orElse(amended);
         return order.withTerms(order.fulfilment(), order.deliveryFee(), window, amended, order.payBy())
                 .with(deliveryId == null ? order.delivery() : order.delivery().passedOn(deliveryId))
                 .transition(

@@ -33,10 +33,9 @@ final class StoreAnswers {
                                 offered == null ? null : offered.offer().promiseAt(),
                                 agreedAt(order, offered),
                                 null));
-                yield order.transition(
-                        new OrderState.Accepted(acceptance),
-                        at,
-                        new OrderEvent.Accepted(at, Actor.store(answer.storeId()), acceptance));
+                var event = new OrderEvent.Accepted(at, Actor.store(answer.storeId()), acceptance);
+                yield PickupPlaces.accepted(
+                        order.transition(new OrderState.Accepted(acceptance), at, event), acceptance);
             }
         };
     }

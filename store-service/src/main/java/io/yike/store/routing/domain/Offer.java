@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param packed the lines that the store packs; null until it accepts
 /// @param reason why the offer was declined, withdrawn or released
 /// @param courierSeconds the expected time until a courier arrives, counted from the offer
+/// @param travelSeconds the time for delivering the bag, including its handover
 /// @param expiresAt null for a counter order, which needs no response
 /// @param readyAt the expected time, or the actual time once the bag is ready; null until accepted
 /// @param promiseAt the arrival time that is promised to the buyer

@@ -31,6 +31,7 @@ public enum Moment {
     ORDER_READY(EventType.ORDER_READY, App.RESIDENT),
     ORDER_COMPLETED(EventType.ORDER_COMPLETED, App.RESIDENT),
     ORDER_PASSED_ON(EventType.ORDER_PASSED_ON, App.RESIDENT),
+    ORDER_PICKUP_MOVED(EventType.ORDER_PICKUP_MOVED, App.RESIDENT),
     ORDER_POSTPONED(EventType.ORDER_POSTPONED, App.RESIDENT),
     ORDER_STORE_MOVED(EventType.STORE_MOVED, App.RESIDENT),
     ORDER_UNFULFILLED(EventType.ORDER_UNFULFILLED, App.RESIDENT),
@@ -148,6 +149,7 @@ public enum Moment {
         return switch (this) {
             case STORE_OFFER_REMINDED,
                     ORDER_READY,
+                    ORDER_PICKUP_MOVED,
                     ORDER_POSTPONED,
                     ORDER_UNFULFILLED,
                     DELIVERY_COURIER_WANTED,
@@ -225,6 +227,12 @@ public enum Moment {
             case BOOKING_CONFIRMATION -> List.of(EventType.BOOKING_CANCELLED);
             case RECYCLING_PICKUP_CONFIRMATION -> List.of(EventType.RECYCLING_PICKUP_CANCELLED);
             case ORDER_PASSED_ON -> List.of(EventType.ORDER_CANCELLED, EventType.ORDER_UNFULFILLED);
+            case ORDER_PICKUP_MOVED ->
+                List.of(
+                        EventType.ORDER_PICKUP_MOVED,
+                        EventType.ORDER_COMPLETED,
+                        EventType.ORDER_CANCELLED,
+                        EventType.ORDER_UNFULFILLED);
             case ORDER_POSTPONED -> List.of(EventType.ORDER_POSTPONED, EventType.ORDER_CANCELLED);
             case ORDER_READY, ORDER_STORE_MOVED, STORE_PICKUP_CHOSEN ->
                 List.of(EventType.ORDER_COMPLETED, EventType.ORDER_CANCELLED);

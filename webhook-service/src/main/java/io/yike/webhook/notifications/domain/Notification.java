@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param place the name of the store, locker, round or worker
 /// @param secondPlace that name in a second language
 /// @param time the time that its text names
-/// @param endsAt an unsent message is dropped at this time
+/// @param endsAt an unsent message is dropped at this time; for a pickup window, its end
 public record Notification(
         Moment moment,
         UUID subject,
@@ -92,6 +92,7 @@ public record Notification(
             case STORE_OFFER_MADE -> text(data, "storeName");
             case CELL_OPENED, CELL_HOLD_EXPIRED -> text(data, "facilityName");
             case ROUND_CLOSED -> text(data, "title");
+            case ORDER_READY, ORDER_PICKUP_MOVED -> data.get("placeName") == null ? null : text(data, "placeName");
             case REFUND_DUE -> data.get("storeName") == null ? null : text(data, "storeName");
             case BOOKING_WORKER_DEPARTED -> data.get("workerName") == null ? null : text(data, "workerName");
             default -> null;
@@ -101,6 +102,7 @@ public record Notification(
             case STORE_OFFER_MADE, REFUND_DUE -> data.get("storeSecondName");
             case CELL_OPENED, CELL_HOLD_EXPIRED -> data.get("facilitySecondName");
             case ROUND_CLOSED -> data.get("secondTitle");
+            case ORDER_READY, ORDER_PICKUP_MOVED -> data.get("placeSecondName");
             default -> null;
         };
         Amount amount = switch (moment) {
@@ -115,7 +117,7 @@ public record Notification(
                 moment,
                 subject,
                 path(moment, subject, party, data),
-                Triggers.variant(moment, data),
+                Triggers.variant(moment, event),
                 place,
                 secondPlace == null ? null : secondPlace.toString(),
                 time,
@@ -175,6 +177,8 @@ public record Notification(
                     BOOKING_NO_SHOW -> Instant.parse(text(data, "start"));
             case ORDER_POSTPONED, RECYCLING_PICKUP_REMINDED, RECYCLING_PICKUP_BOOKED, RECYCLING_PICKUP_CHANGED ->
                 Instant.parse(text(object(data, "window"), "start"));
+            case ORDER_READY, ORDER_PICKUP_MOVED ->
+                Triggers.isBeforeWindow(event) ? Instant.parse(text(object(data, "window"), "start")) : event.time();
             case BOOKING_DUE_SOON, BOOKING_OVERDUE -> Instant.parse(text(data, "end"));
             case BOOKING_CHANGED -> Instant.parse(text(data, "closed".equals(data.get("reason")) ? "end" : "start"));
             case ORDER_LOCKER_CHOICE_WANTED -> Instant.parse(text(data, "until"));
@@ -207,9 +211,12 @@ public record Notification(
                     DELIVERY_UNASSIGNED,
                     DELIVERY_CANCELLED,
                     DELIVERY_RETURNING -> event.time().plus(DELIVERY_LIFETIME);
+            case ORDER_READY, ORDER_PICKUP_MOVED ->
+                Triggers.isBeforeWindow(event)
+                        ? Instant.parse(text(object(event.data(), "window"), "end"))
+                        : event.time().plus(SHORT_LIFETIME);
             case ORDER_ACCEPTED,
                     ORDER_PASSED_ON,
-                    ORDER_READY,
                     ORDER_UNFULFILLED,
                     DELIVERY_DELIVERED,
                     STORE_PICKUP_CHOSEN,

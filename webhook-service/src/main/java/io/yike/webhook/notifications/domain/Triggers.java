@@ -63,7 +63,8 @@ final class Triggers {
     }
 
     /// Returns the suffix of the keys of the event's texts; null for the usual texts of the notification type.
-    static @Nullable String variant(Moment moment, Map<String, ?> data) {
+    static @Nullable String variant(Moment moment, PublicEvent event) {
+        Map<String, ?> data = event.data();
         return switch (moment) {
             case ORDER_CANCELLED ->
                 oneOf(
@@ -77,7 +78,8 @@ final class Triggers {
             case ROUND_CLOSED -> oneOf(data, "reason", "round_too_small");
             case ORDER_REFUNDED -> has(data, "byHand", "true") ? "paid" : null;
             case REFUND_DUE -> data.get("storeName") == null ? "no_name" : null;
-            case ORDER_READY -> data.get("roundId") == null ? null : "round";
+            case ORDER_READY -> data.get("placeName") == null ? "no_name" : isBeforeWindow(event) ? "later" : null;
+            case ORDER_PICKUP_MOVED -> isBeforeWindow(event) ? "later" : null;
             case ORDER_UNFULFILLED -> unfulfilled(data);
             case ORDER_RETURNED, STORE_ORDER_RETURNED -> oneOf(data, "reason", "no_courier", "not_collected");
             case BOOKING_REFUSED -> oneOf(data, "reason", "not_decided_in_time");
@@ -108,6 +110,12 @@ final class Triggers {
             case APPLICATION_DECIDED -> oneOf(data, "decision", "refused");
             default -> null;
         };
+    }
+
+    /// Whether the event is about an order whose window has not begun.
+    static boolean isBeforeWindow(PublicEvent event) {
+        return event.data().get("window") instanceof Map<?, ?> window
+                && Instant.parse(String.valueOf(window.get("start"))).isAfter(event.time());
     }
 
     /// Returns the store to suggest to the resident, or an empty map. A platform decides about its own orders.

@@ -21,6 +21,7 @@ public enum EventType {
     ORDER_REDIRECTED("order.redirected.v1", Concern.ORDER),
     ORDER_CHANGED_TO_PICKUP("order.changed_to_pickup.v1", Concern.ORDER),
     ORDER_PASSED_ON("order.passed_on.v1", Concern.ORDER),
+    ORDER_PICKUP_MOVED("order.pickup_moved.v1", Concern.ORDER),
     ORDER_POSTPONED("order.postponed.v1", Concern.ORDER),
     ROUND_CLOSED("round.closed.v1", Concern.COUNTER),
     CLAIM_DECLINED("claim.declined.v1", Concern.RESIDENT),

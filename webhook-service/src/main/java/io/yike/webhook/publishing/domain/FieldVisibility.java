@@ -51,6 +51,8 @@ public final class FieldVisibility {
         allow(EnumSet.allOf(Visibility.class), "byHand");
         // A platform's own reference. A resident has the same visibility, so EventSchemas adds it by party.
         allow(EnumSet.noneOf(Visibility.class), "reference");
+        // Where a pickup order is collected.
+        allow(EnumSet.allOf(Visibility.class), "placeName placeSecondName");
         // Who delivers, and whether another store could still take the order.
         allow(EnumSet.allOf(Visibility.class), "ownDelivery handledBy lastStore postponed");
         // Corrections, second trips, and when a packed order cannot be collected.

@@ -63,6 +63,7 @@ class EventTypesTest {
                 || type.equals("delivery.retimed.v1")
                 || type.equals("store.hours_changed.v1")
                 || type.equals("store.offer_extended.v1")
+                || type.equals("store.pickup_held.v1")
                 || type.equals("store.owner_left.v1")
                 || type.equals("organisation.retired.v1")
                 || type.equals("store.bag_restocked.v1")
