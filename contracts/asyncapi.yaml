@@ -304,6 +304,11 @@ channels:
     messages:
       OrganisationRetired: {$ref: '#/components/messages/OrganisationRetired'}
     bindings: {$ref: '#/components/channelBindings/events'}
+  OrganisationRestored:
+    address: organisation.restored.v1
+    messages:
+      OrganisationRestored: {$ref: '#/components/messages/OrganisationRestored'}
+    bindings: {$ref: '#/components/channelBindings/events'}
   MandateEnded:
     address: mandate.ended.v1
     messages:
@@ -1560,12 +1565,41 @@ operations:
     description: identity-service publishes `organisation.retired.v1`.
     channel: {$ref: '#/channels/OrganisationRetired'}
     tags: [{name: identity-service}]
+  identitySendsOrganisationRestored:
+    action: send
+    description: identity-service publishes `organisation.restored.v1`.
+    channel: {$ref: '#/channels/OrganisationRestored'}
+    tags: [{name: identity-service}]
   webhookReceivesOrganisationRetired:
     action: receive
     description: webhook-service deletes the organisation's endpoints.
     channel: {$ref: '#/channels/OrganisationRetired'}
     tags: [{name: webhook-service}]
     bindings: {$ref: '#/components/operationBindings/webhook'}
+  storeReceivesOrganisationRetired:
+    action: receive
+    description: store-service suspends the chain's branches.
+    channel: {$ref: '#/channels/OrganisationRetired'}
+    tags: [{name: store-service}]
+    bindings: {$ref: '#/components/operationBindings/store'}
+  storeReceivesOrganisationRestored:
+    action: receive
+    description: store-service reinstates the branches that the retirement suspended.
+    channel: {$ref: '#/channels/OrganisationRestored'}
+    tags: [{name: store-service}]
+    bindings: {$ref: '#/components/operationBindings/store'}
+  dispatchReceivesOrganisationRetired:
+    action: receive
+    description: dispatch-service ends the shifts of the fleet's couriers.
+    channel: {$ref: '#/channels/OrganisationRetired'}
+    tags: [{name: dispatch-service}]
+    bindings: {$ref: '#/components/operationBindings/dispatch'}
+  dispatchReceivesOrganisationRestored:
+    action: receive
+    description: dispatch-service lets the fleet's couriers start shifts again.
+    channel: {$ref: '#/channels/OrganisationRestored'}
+    tags: [{name: dispatch-service}]
+    bindings: {$ref: '#/components/operationBindings/dispatch'}
   identitySendsMandateEnded:
     action: send
     description: identity-service publishes `mandate.ended.v1`.
@@ -3234,6 +3268,19 @@ components:
               properties:
                 type: {const: organisation.retired.v1}
                 data: {$ref: './events/organisation.retired.v1.schema.json'}
+    OrganisationRestored:
+      name: organisation.restored.v1
+      title: A platform, chain or fleet was restored
+      contentType: application/cloudevents+json
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          allOf:
+            - {$ref: './events/cloudevent.schema.json'}
+            - type: object
+              properties:
+                type: {const: organisation.restored.v1}
+                data: {$ref: './events/organisation.restored.v1.schema.json'}
     MandateEnded:
       name: mandate.ended.v1
       title: A mandate to act for a resident ended

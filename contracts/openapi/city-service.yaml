@@ -1152,7 +1152,7 @@ paths:
     post:
       tags: [Projects]
       operationId: stepProject
-      summary: Accept or reject a need
+      summary: Accept or reject a need, or correct or withdraw a project
       description: |-
         Later steps are automatic. The first sign of life of an outlet of that category at the site ends the building phase. The residents who wished for it are surveyed afterwards.
       requestBody:
@@ -1612,7 +1612,7 @@ components:
     Pace: {type: string, description: Walking pace. The rulebook defines the speed of each., enum: [usual, elder]}
     ReachState: {type: string, description: '`unknown`: the location is at the edge of the map, or too far from any street.', enum: [served, far, unknown]}
     Remedy: {type: string, description: 'What would have met the demand: an outlet, longer hours, stock, staff and couriers, or shared rooms and tools.', enum: [open_outlet, longer_hours, more_stock, more_hands, more_rooms]}
-    ProjectState: {type: string, description: '`answered`: rejected with a reason.', enum: [need, answered, project, opened, satisfied]}
+    ProjectState: {type: string, description: '`answered`: rejected or withdrawn, with a reason.', enum: [need, answered, project, opened, satisfied]}
     Day: {type: string, description: 'A day of the week.', enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday]}
     ClockTime: {type: string, pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$', description: Local time in the city's time zone., example: '07:00'}
     Opening:
@@ -2453,10 +2453,10 @@ components:
       additionalProperties: false
       required: [step]
       properties:
-        step: {type: string, enum: [take_up, refuse], description: '`take_up`: accept the need as a project. `refuse`: reject it.'}
+        step: {type: string, enum: [take_up, refuse, correct, withdraw], description: '`take_up`: accept the need as a project. `refuse`: reject it. `correct`: replace the plan of a project that has not opened, with the fields of `take_up`. `withdraw`: give such a project up, with a `reason`. It becomes `answered`.'}
         spaceId: {type: string, format: uuid, description: 'The space in which the outlet will open, if one is chosen.'}
         owner: {type: string, minLength: 1, maxLength: 120, description: The party responsible for the project. Required to accept a need., pattern: '^.*\S.*$'}
-        dueOn: {type: string, format: date, description: Due date. Required to accept a need.}
+        dueOn: {type: string, format: date, description: Due date. Required to accept a need. A new date must not be in the past.}
         promise: {type: string, minLength: 1, maxLength: 500, description: What the outlet will offer., pattern: '^.*\S.*$'}
         priceCeiling: {type: string, minLength: 1, maxLength: 200, pattern: '^.*\S.*$', description: 'The agreed price limit, as free text.'}
         reason: {type: string, minLength: 1, maxLength: 500, description: Reason for the rejection. Required to reject a need., pattern: '^.*\S.*$'}

@@ -207,7 +207,7 @@ paths:
       operationId: editCourier
       summary: Update a courier
       description: |-
-        The courier, their fleet or an operator changes the name, phone, capacity and equipment. Setting `retired` ends the shift, prevents new shifts and hides the courier from lists, until another update reactivates the courier.
+        The courier, their fleet or an operator changes the name, phone, capacity and equipment. Setting `retired` ends the shift, prevents new shifts and hides the courier from lists, until their fleet or an operator reactivates the courier.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:

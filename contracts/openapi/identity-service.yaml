@@ -647,6 +647,8 @@ paths:
       description: >-
         Operators only. Sets the name and the additional parties that the organisation may assign to its clients and users (a chain's stores, a fleet's
         couriers). Setting `retired` disables its clients and users, deletes its webhook endpoints, and ends all other memberships for its party.
+        A chain's branches are suspended, and a fleet's couriers go off shift. Users who are only couriers or branch staff keep their login for
+        24 hours, to finish their orders.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IfMatch'}
       requestBody:
@@ -1097,6 +1099,7 @@ paths:
         The person who opens `link` creates a login, or uses an existing one, and receives the role. The caller must be allowed to give that
         role, as for `createMembership`. An organisation's invitation can be accepted only by a new user or a user of that organisation.
         The link works once and expires after seven days. It stops working if its creator is disabled or loses their role.
+        A new invitation revokes the open ones for the same role and party, or, without a party, for the same role and label.
         While no enabled user is an operator, an invitation for the role `operator` revokes the previous one.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
@@ -2540,7 +2543,7 @@ components:
           maxItems: 1000
           items: {$ref: '#/components/schemas/Party'}
         platformAndChain: {type: boolean, description: 'Whether a platform is also a chain, or a chain also a platform. Turning it off ends all memberships for the second party. Not allowed for a fleet. Default: unchanged.'}
-        retired: {type: boolean, description: 'Whether the organisation is retired. Default: unchanged. After you reverse a retirement, enable its clients and users individually.'}
+        retired: {type: boolean, description: 'Whether the organisation is retired. Default: unchanged. Reversing a retirement restores the logins, memberships and branches, but not the webhook endpoints.'}
     Organisation:
       type: object
       required: [id, kind, name, party, parties, createdAt]
@@ -2556,7 +2559,7 @@ components:
           description: The parties that the organisation may assign in addition to its own.
           items: {$ref: '#/components/schemas/Party'}
         createdAt: {type: string, format: date-time, description: When the organisation was created.}
-        retiredAt: {type: string, format: date-time, description: When the organisation was retired. No client or user can act for it after that.}
+        retiredAt: {type: string, format: date-time, description: When the organisation was retired. }
     OrganisationPage:
       type: object
       required: [items]

@@ -4784,7 +4784,7 @@ components:
         storeId: {type: string, format: uuid, description: 'The store, whose address `getSeller` returns. Absent if a round is handed out elsewhere.'}
         name: {type: string, description: The name of the store or of the place.}
         secondName: {type: string, description: That name in a second language.}
-        point: {$ref: '#/components/schemas/GeoPoint', description: The location. Absent until the store has reserved the goods.}
+        point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of the store. Absent until it has reserved the goods, and if a round is handed out elsewhere.'}
         changedAt: {type: string, format: date-time, description: 'When the order last went to another store, or its store moved. Cancelling is then free. Otherwise absent.'}
     TimelineType:
       type: string
@@ -5485,6 +5485,7 @@ components:
         net: {$ref: '#/components/schemas/Money', description: "The sum of `amounts`."}
         taxes: {type: array, items: {$ref: '#/components/schemas/TaxLine'}, description: "The line's sales and refunds, by kind and rate."}
         courierPay: {$ref: '#/components/schemas/Money', description: "Only for a fleet: what its couriers earned. It is not deducted from the other amounts."}
+        courier: {type: string, description: "Only for a fleet: the courier who made the delivery, as `courier:ID`."}
     AccountTransferKind:
       type: string
       description: >-
@@ -5543,6 +5544,7 @@ components:
       properties:
         transferId: {type: string, format: uuid, description: "The ID."}
         party: {type: string, description: "The party's kind and ID, or an internal account."}
+        settlesWith: {type: string, description: "The fleet that recorded this transfer with its own courier, as `fleet:ID`. Absent for a transfer with the city."}
         kind: {$ref: '#/components/schemas/AccountTransferKind', description: "The direction of the transfer."}
         amount: {$ref: '#/components/schemas/Money', description: "The amount."}
         reference: {type: string, description: "The bank's reference, or a receipt number."}
@@ -5956,6 +5958,7 @@ components:
       required: [paidAlready]
       properties:
         paidAlready: {type: boolean, description: 'Whether the platform may place orders that are paid already. False until an operator allows it.'}
+        testOrders: {type: boolean, description: 'Whether the platform may place test orders beside real ones. Always true if `yike.sandbox.platforms` includes it. Omit it to keep the current value.'}
     StorePaymentTerms:
       type: object
       required: [paidDirectly, checkoutWays, merchants]

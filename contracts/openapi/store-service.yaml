@@ -420,7 +420,7 @@ paths:
       operationId: changeChainHours
       summary: Change the opening hours of a chain's stores
       description: >-
-        Sets the weekly hours, single dates or both. Other dates stay. Without `storeIds` it applies to all staffed stores that are not retired.
+        Sets the whole week, single weekdays or single dates. Everything else stays. Without `storeIds` it applies to all staffed stores that are not retired.
         Repeating the request has no further effect. Orders that no longer fit are treated as after `editStore`.
       parameters:
         - {$ref: '#/components/parameters/CancelsAtMost'}
@@ -3796,14 +3796,25 @@ components:
         storeId: {type: string, format: uuid, description: 'The id of the store. Absent for a new store in a dry run.'}
     ChainHoursChange:
       type: object
-      description: New opening hours for several stores. It needs `weekly`, `exceptions` or `regularDates`.
+      description: New opening hours for several stores. It needs `weekly`, `days`, `exceptions` or `regularDates`.
       additionalProperties: false
       properties:
         weekly: {type: array, maxItems: 56, items: {$ref: '#/components/schemas/WeeklyOpening'}, description: 'Replaces the regular opening periods. Default, or if empty: unchanged.'}
         exceptions: {type: array, maxItems: 366, items: {$ref: '#/components/schemas/HoursException'}, description: 'Dates on which other periods replace the weekly ones. Default: none.'}
+        days: {type: array, maxItems: 7, items: {$ref: '#/components/schemas/DayChange'}, description: 'Changes to single weekdays, applied after `weekly`. Default: none.'}
         regularDates: {type: array, maxItems: 366, items: {type: string, format: date}, description: 'Dates whose exception is removed. Default: none.'}
         storeIds: {type: array, maxItems: 1500, items: {type: string, format: uuid}, description: 'Only these stores of the chain. Default, or if empty: all.'}
         trial: {type: boolean, description: 'Dry run: changes nothing. Default: false.'}
+    DayChange:
+      type: object
+      description: A change to one weekday. Give `opens`, `closes` or both to move these times, or neither to replace the day with `openings`.
+      additionalProperties: false
+      required: [day]
+      properties:
+        day: {$ref: '#/components/schemas/Day'}
+        opens: {$ref: '#/components/schemas/ClockTime', description: "The new start of the day's first period. A store that is closed on that day stays closed."}
+        closes: {$ref: '#/components/schemas/ClockTime', description: "The new end of the day's last period. A store that is closed on that day stays closed."}
+        openings: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Opening'}, description: "The day's new periods. Default, or if empty: closed."}
     ChainHoursResult:
       type: object
       description: The effect of new opening hours.
@@ -3819,6 +3830,8 @@ components:
         storeId: {type: string, format: uuid, description: 'The id of the store.'}
         name: {type: string, description: 'The name of the store.'}
         reference: {type: string, description: 'The chain''s own number for the store.'}
+        before: {$ref: '#/components/schemas/Hours', description: 'The hours until now.'}
+        after: {$ref: '#/components/schemas/Hours', description: 'The new hours.'}
         affectedOrders: {type: array, items: {$ref: '#/components/schemas/ComingOrder'}, description: 'The orders that `checkHours` finds.'}
     CatalogueImport:
       type: object

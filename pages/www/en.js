@@ -22,7 +22,7 @@ export default {
     resident: { who: 'Residents', what: 'Shop, borrow, book and recycle' },
     store: { who: 'Stores', what: 'Take orders and manage stock' },
     courier: { who: 'Couriers', what: 'Deliveries and earnings' },
-    fleet: { who: 'Fleets', what: 'Couriers’ cash and pay' },
+    fleet: { who: 'Fleets', what: 'Deliveries, couriers, cash and pay' },
     keeper: { who: 'Facility staff', what: 'Bookings, loans and returns' },
     crew: { who: 'Recycling crews', what: 'Today’s route and pickups' },
     city: { who: 'City operators', what: 'Daily figures, open issues and planning' },

@@ -24,7 +24,7 @@ export default {
     resident: { who: 'Moradores', what: 'Comprar, reservar, pedir recolhas' },
     store: { who: 'Lojas', what: 'Aceitar encomendas, gerir o stock' },
     courier: { who: 'Estafetas', what: 'Entregas e ganhos' },
-    fleet: { who: 'Frotas', what: 'Dinheiro e pagamentos dos estafetas' },
+    fleet: { who: 'Frotas', what: 'Entregas, estafetas, dinheiro e pagamentos' },
     keeper: { who: 'Espaços comunitários', what: 'Reservas, empréstimos e devoluções' },
     crew: { who: 'Equipas de recolha', what: 'Rota do dia e recolhas' },
     city: { who: 'Gestão da cidade', what: 'Números do dia, ocorrências e planeamento' },

@@ -20,7 +20,7 @@ export default {
     resident: { who: '我是居民', what: '买东西、借用预约、旧物回收' },
     store: { who: '我是商家', what: '接单、备货、管库存' },
     courier: { who: '我是骑手', what: '接单、配送、查收入' },
-    fleet: { who: '我是车队管理员', what: '骑手的现金和报酬' },
+    fleet: { who: '我是车队管理员', what: '配送、骑手、现金和报酬' },
     keeper: { who: '我是场地管理员', what: '预约、借出、归还' },
     crew: { who: '我是收运员', what: '今日路线、上门回收' },
     city: { who: '我是城区运营员', what: '今日概况、待处理事项、网点规划' },

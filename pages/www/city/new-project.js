@@ -1,7 +1,7 @@
 /// Records a need, and turns it into a project.
 import { requestWithRetry, now } from '../shared/api.js';
 import { openFormDialog, runAction } from '../shared/forms.js';
-import { localDate, addDays } from '../shared/i18n.js';
+import { addDays, commonTexts, localDate, UserError } from '../shared/i18n.js';
 import { projects } from './projects.js';
 import { texts } from './plans/texts.js';
 
@@ -34,23 +34,42 @@ export const recordNeed = need =>
  * @param {string} title
  * @param {() => Promise<string>} createNeed returns the ID of the need
  * @param {string} [spaceId] the idle space in which the outlet will open
+ * @param {import('../types.js').CityProject} [started] the project whose plan is corrected
  */
-export const openProjectDialog = (title, createNeed, spaceId) =>
+export const openProjectDialog = (title, createNeed, spaceId, started) =>
   openFormDialog({
     title,
-    button: texts.takeUp,
-    successText: texts.isTakenUp,
+    button: started ? commonTexts.save : texts.takeUp,
+    successText: started ? commonTexts.saved : texts.isTakenUp,
     text: () => texts.everybodyReads,
     fields: [
-      { name: 'owner', label: texts.owner, value: localStorage.getItem(OWNER_STORAGE_KEY) ?? '', max: 120 },
-      { name: 'dueOn', label: texts.opensBy, kind: 'date', value: addDays(localDate(now()), DEFAULT_DUE_DAYS) },
-      { name: 'promise', label: texts.promise, hint: texts.promiseHint, isOptional: true, max: 500 },
-      { name: 'priceCeiling', label: texts.priceCeiling, isOptional: true, max: 200 },
+      {
+        name: 'owner',
+        label: texts.owner,
+        value: started?.owner ?? localStorage.getItem(OWNER_STORAGE_KEY) ?? '',
+        max: 120,
+      },
+      {
+        name: 'dueOn',
+        label: texts.opensBy,
+        kind: 'date',
+        value: started?.dueOn ?? addDays(localDate(now()), DEFAULT_DUE_DAYS),
+      },
+      {
+        name: 'promise',
+        label: texts.promise,
+        value: started?.promise,
+        hint: texts.promiseHint,
+        isOptional: true,
+        max: 500,
+      },
+      { name: 'priceCeiling', label: texts.priceCeiling, value: started?.priceCeiling, isOptional: true, max: 200 },
     ],
-    run: async ({ owner = '', dueOn, promise, priceCeiling }) => {
+    run: async ({ owner = '', dueOn = '', promise, priceCeiling }) => {
+      if (dueOn !== started?.dueOn && dueOn < localDate(now())) throw new UserError(texts.dueInThePast);
       const projectId = await createNeed();
       await requestWithRetry('POST', `/v1/projects/${projectId}/steps`, {
-        step: 'take_up',
+        step: started ? 'correct' : 'take_up',
         owner,
         dueOn,
         spaceId,

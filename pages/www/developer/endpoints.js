@@ -4,7 +4,7 @@ import { viewLink } from '../shared/url-state.js';
 import { copyableText } from '../shared/copy.js';
 import { openFormDialog, isRunning, runAction } from '../shared/forms.js';
 import { html, icon, nothing, repeat } from '../shared/render.js';
-import { commonTexts } from '../shared/i18n.js';
+import { commonTexts, UserError } from '../shared/i18n.js';
 import { endpoints, eventTypes, endpointName, platform } from './platform.js';
 import { failingNotes } from './records.js';
 import { samples } from './signature.js';
@@ -66,14 +66,13 @@ const fields = endpoint => [
 ];
 
 /** @param {import('../shared/forms.js').FormValues} answers */
-const endpointFields = answers => ({
-  url: answers.url,
-  types: [
-    ...eventFamilies().filter(family => answers[family]),
-    ...(answers.more ?? '').split(/[\s,，]+/).filter(Boolean),
-  ],
-  description: answers.description || undefined,
-});
+function endpointFields(answers) {
+  const { url = '', more = '', description } = answers;
+  const types = [...eventFamilies().filter(family => answers[family]), ...more.split(/[\s,，]+/).filter(Boolean)];
+  if (!/^https?:\/\/\S+$/i.test(url)) throw new UserError(texts.badAddress);
+  if (!types.length) throw new UserError(texts.chooseType);
+  return { url, types, description: description || undefined };
+}
 
 const add = () =>
   openFormDialog({

@@ -6,6 +6,8 @@ import { isRunning, runAction } from '../shared/forms.js';
 import { pageOf } from '../shared/lists.js';
 import { html, icon, nothing } from '../shared/render.js';
 import { readPhone } from '../shared/phone.js';
+import { polled } from '../shared/polling.js';
+import { organisationId } from './platform.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../types.js').Order} Order */
@@ -47,23 +49,31 @@ async function placeTestOrder(outcome) {
   navigate(viewLink({ view: 'orders', id: placed.orderId }, {}));
 }
 
+/** @type {() => import('../shared/polling.js').Polled<{testOrders?: boolean}>} */
+const terms = polled(() => requestJson('GET', `/v1/payment-methods/platforms/${organisationId()}`), 30);
+
 export const testOrdersPart = () =>
-  html`<div class="card">
-    <p class="soft">${texts.tryMeans}</p>
-    <ul class="list">
-      ${Object.entries(texts.testOutcomes).map(
-        ([outcome, [what, how]]) =>
-          html`<li>
-            <span class="grow"
-              ><b>${what}</b><small><code>${how}</code></small></span
-            >
-            <button ?disabled=${isRunning('trial')} @click=${() => runAction('trial', () => placeTestOrder(outcome))}>
-              ${texts.orderWithIt}
-            </button>
-          </li>`,
-      )}
-    </ul>
-  </div>`;
+  terms().value?.testOrders === false
+    ? html`<p class="note">${texts.testsOff}</p>`
+    : html`<div class="card">
+        <p class="soft">${texts.tryMeans}</p>
+        <ul class="list">
+          ${Object.entries(texts.testOutcomes).map(
+            ([outcome, [what, how]]) =>
+              html`<li>
+                <span class="grow"
+                  ><b>${what}</b><small><code>${how}</code></small></span
+                >
+                <button
+                  ?disabled=${isRunning('trial')}
+                  @click=${() => runAction('trial', () => placeTestOrder(outcome))}
+                >
+                  ${texts.orderWithIt}
+                </button>
+              </li>`,
+          )}
+        </ul>
+      </div>`;
 
 /**
  * A button that advances a test order without waiting.

@@ -35,10 +35,7 @@ function head(party) {
           )
         : nothing
     }
-    <div class="row wrap">
-      <h2 class="grow">${texts.couriers}<small>${texts.couriersMean}</small></h2>
-      <a class="button" href=${viewLink({ view: 'couriers' }, {})}>${texts.manage}</a>
-    </div>`;
+    <h2>${texts.couriers}<small>${texts.couriersMean}</small></h2>`;
 }
 
 function couriersCard() {

@@ -2,7 +2,7 @@
 
 /** @type {typeof import('./zh.js').default} */
 export default {
-  manage: 'List and import',
+  tabs: { now: 'Now', accounts: 'Accounts', couriers: 'Couriers' },
   title: 'Fleet',
   noFleet: 'This account belongs to no fleet.',
   withCity: 'Your account with the city',

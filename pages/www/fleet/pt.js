@@ -4,7 +4,7 @@ export const isComplete = true;
 
 /** @type {typeof import('./zh.js').default} */
 export default {
-  manage: 'Lista e importação',
+  tabs: { now: 'Agora', accounts: 'Contas', couriers: 'Estafetas' },
   title: 'Frota',
   noFleet: 'Esta conta não pertence a nenhuma frota.',
   withCity: 'A sua conta com a cidade',

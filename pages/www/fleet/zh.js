@@ -1,6 +1,6 @@
 /// Chinese texts. en.js has the same keys.
 export default {
-  manage: '名单和导入',
+  tabs: { now: '实时', accounts: '账目', couriers: '骑手' },
   title: '车队',
   noFleet: '这个账号不属于任何车队。',
   withCity: '与平台的结算',

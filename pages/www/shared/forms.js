@@ -1,4 +1,5 @@
 /// User actions that run once however often they are tapped, form fields, and form dialogs.
+import { ApiError } from './api.js';
 import { redraw, html, icon, nothing, modal, showToast, live } from './render.js';
 import { currencySign, errorMessage, commonTexts, toMajor } from './i18n.js';
 
@@ -194,6 +195,17 @@ export const parseFormValues = async (fields, values) =>
     ? import('./form-values.js').then(({ convertFormValues }) => convertFormValues(fields, values))
     : values;
 
+/**
+ * Returns the message of a failure, with the label of the field that the service refused.
+ * @param {unknown} failure
+ * @param {{name: string, label: string}[]} fields
+ */
+export function explainFailure(failure, fields) {
+  const refused = failure instanceof ApiError && failure.fields[0]?.field.split(/[.[]/)[0];
+  const label = fields.find(field => field.name === refused)?.label;
+  return label ? commonTexts.inField(label, errorMessage(failure)) : errorMessage(failure);
+}
+
 /** @type {FormDialog | null} */
 let currentDialog = null;
 let error = '';
@@ -226,7 +238,7 @@ function submitDialog(event) {
       if (currentDialog === dialog) currentDialog = null;
       if (dialog.successText) showToast(dialog.successText);
     } catch (failure) {
-      error = errorMessage(failure);
+      error = explainFailure(failure, dialog.fields ?? []);
     }
   });
 }

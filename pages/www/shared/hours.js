@@ -16,7 +16,15 @@ import { texts } from './hours/texts.js';
  */
 
 const MAX_HOLIDAYS_SHOWN = 4;
-const DAYS = /** @type {const} */ (['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday']);
+export const DAYS = /** @type {const} */ ([
+  'monday',
+  'tuesday',
+  'wednesday',
+  'thursday',
+  'friday',
+  'saturday',
+  'sunday',
+]);
 
 /**
  * A time input does not accept 24:00, so it is shown as 00:00.

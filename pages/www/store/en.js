@@ -108,6 +108,7 @@ export default {
   customerGets: count => `The customer gets ${many(count, 'item', 'items')}`,
   acceptThis: 'Accept with changes',
   changeThis: 'Save changes',
+  payBackDifference: 'Order updated. The customer has paid, so pay back the difference that Sales shows.',
   acceptedLikeThis: 'Order updated',
   offerIsOver: 'This order can no longer be changed',
   toOrders: 'Back to orders',

@@ -1,6 +1,6 @@
 /// The page for an order with missing goods: the clerk reduces, removes or substitutes lines.
 import { scaleField, scaleText, toGrams } from './weight-input.js';
-import { ApiError, requestWithRetry } from '../shared/api.js';
+import { ApiError, requestJson, requestWithRetry } from '../shared/api.js';
 import { countdownDial, redraw, html, icon, loadingPage, nothing, showToast } from '../shared/render.js';
 import { pricePerWeight, priceOfWeight, weight } from '../shared/weights.js';
 import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
@@ -296,8 +296,9 @@ async function acceptWithChanges(offer) {
   if (isAccepted) {
     changes = new Map();
     for (const line of changed) readItem(line.sku).catch(() => {});
-    showToast(texts.acceptedLikeThis);
     location.hash = '#/';
+    const order = await requestJson('GET', `/v1/orders/${offer.orderId}`).catch(() => null);
+    showToast(order?.payment?.paidAlready && !order.platformId ? texts.payBackDifference : texts.acceptedLikeThis);
   }
 }
 

@@ -97,6 +97,7 @@ export default {
   customerGets: (/** @type {number} */ count) => `实发 ${count} 件`,
   acceptThis: '确认并接单',
   changeThis: '确认修改',
+  payBackDifference: '订单已更新。顾客已付款，请按“经营”里的金额退还差价。',
   acceptedLikeThis: '订单已更新',
   offerIsOver: '该订单已无法修改',
   toOrders: '返回订单',

@@ -36,6 +36,7 @@ export default {
   payCard: 'Pay by card',
   showId: 'Show an ID to prove your age.',
   thenReturned: time => `We wait until ${time}. Then the order goes back to the store.`,
+  placeChanged: 'The pickup place has changed.',
   thenLeft: time => `We wait until ${time}. Then the bag is left at the door.`,
   mapOfCourier: 'Map with the order’s position',
   mapOfStore: 'Map with the store',

@@ -38,6 +38,7 @@ export default {
   payCard: 'Pagar com cartão',
   showId: 'Mostre um documento que comprove a sua idade.',
   thenReturned: time => `A espera termina às ${time}. Depois, a encomenda volta para a loja.`,
+  placeChanged: 'O local de levantamento mudou.',
   thenLeft: time => `A espera termina às ${time}. Depois, o saco fica à porta.`,
   mapOfCourier: 'Mapa com a posição da encomenda',
   mapOfStore: 'Mapa com a loja',

@@ -114,7 +114,8 @@ function statusCard(order) {
       <div role="status"><h2 class="say">${texts.stages[stageOf(order)]}</h2></div>
       <small class="line">${timeLine(order)}</small>${dial ?? nothing}
     </header>
-    ${pickupPlace ? html`<p class="row">${icon('pin')}<b>${nameOf(pickupPlace)}</b></p>` : nothing}${codePart(order)}
+    ${pickupPlace ? html`<p class="row">${icon('pin')}<b>${nameOf(pickupPlace)}</b></p>` : nothing}
+    ${pickupPlace?.changedAt ? html`<p class="note hot">${texts.placeChanged}</p>` : nothing}${codePart(order)}
     ${
       due && order.deliveryState !== 'returning'
         ? html`<p class="note hot due">

@@ -35,6 +35,7 @@ export default {
   payCard: '刷卡支付',
   showId: '请出示身份证件核验年龄。',
   thenReturned: (/** @type {string} */ time) => `配送员等候至 ${time}，之后订单将退回门店。`,
+  placeChanged: '取货地点已变更。',
   thenLeft: (/** @type {string} */ time) => `配送员等候至 ${time}，之后会把商品放在门口。`,
   mapOfCourier: '配送位置地图',
   mapOfStore: '门店位置地图',

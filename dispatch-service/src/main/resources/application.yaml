@@ -34,6 +34,8 @@ yike:
       "[YIKE_OBJECTS_SECRET_KEY]": ${yike.dispatch.objects.s3.secret-key}
   events:
     consumes:
+      - organisation.retired.v1
+      - organisation.restored.v1
       - store.listed.v1
       - store.owner_left.v1
       - order.accepted.v1

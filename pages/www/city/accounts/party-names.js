@@ -1,7 +1,7 @@
 /// The names of parties. The ledgers store only IDs, so names come from the services that register the parties.
 import { ApiError, requestJson } from '../../shared/api.js';
 import { fetchAll } from '../../shared/lists.js';
-import { nameOf as localName } from '../../shared/names.js';
+import { addressOf, nameOf as localName } from '../../shared/names.js';
 import { redraw } from '../../shared/render.js';
 import { nameOf, shortId } from '../../shared/statement/parts.js';
 import { viewer } from './ledgers.js';
@@ -47,21 +47,26 @@ function once(path, read) {
 }
 
 /**
- * Reads the whole register first, so that a long list of parties needs few requests.
+ * Reads the whole register first, so that a long list of parties needs few requests. Parties that share a name get
+ * their branch number, their address or the end of their phone number after it.
  * @param {string} register
  * @param {string} path
  */
 async function load(register, path) {
-  if (!viewer.fleet)
+  if (!viewer.fleet || register === REGISTERS.courier)
     await once(register, async () => {
       // The list of crews has no pages.
       const records =
         register === REGISTERS.crew ? (await requestJson('GET', register)).items : await fetchAll(register, MAX_PAGES);
-      for (const record of records)
-        names.set(
-          `${register}/${record.id ?? record.courierId ?? record.facilityId ?? record.crewId}`,
-          localName(record),
-        );
+      /** @type {Map<string, number>} */
+      const counts = new Map();
+      for (const record of records) counts.set(localName(record), (counts.get(localName(record)) ?? 0) + 1);
+      for (const record of records) {
+        const id = record.id ?? record.courierId ?? record.facilityId ?? record.crewId;
+        const name = localName(record);
+        const detail = record.reference || addressOf(record) || record.phone?.slice(-4) || shortId(id);
+        names.set(`${register}/${id}`, counts.get(name) === 1 ? name : `${name} (${detail})`);
+      }
     });
   if (!names.has(path)) await once(path, async () => void names.set(path, localName(await requestJson('GET', path))));
 }

@@ -52,18 +52,22 @@ export function courierRow(account, reload) {
 
 /**
  * @param {import('../../shared/statement/types.js').Line} line
+ * @param {string} party
  * @returns {import('../../shared/statement/lines.js').Description}
  */
-function describe(line) {
+function describe(line, party) {
   const { orderId } = line;
-  const note = storeNameIn(line);
+  const note = [storeNameIn(line), line.courier && partyName(line.courier)].filter(Boolean).join(' · ');
+  // The cash that a courier collected is no cost of the delivery.
+  const amount = ['fleet', 'courier'].includes(kindOf(party)) ? line.earned?.amount : undefined;
   // The order is not loaded for a fleet, which has no access to orders.
   const order = orderId && !viewer.fleet ? endedOrder(orderId) : undefined;
-  if (!order) return { note };
+  if (!order) return { note, amount };
   const link = viewLink({ view: 'orders', id: order.orderId }, {});
   return {
     title: goodsText(order),
     note,
+    amount,
     details: () => html`${goodsList(order)}<a href=${link}>${texts.openOrder}</a>`,
   };
 }
@@ -87,7 +91,7 @@ export function partyPage(party, reload, { below, note = '' } = {}) {
       transfers: `${ledger.transfers}?party=${name}`,
       name: async () => [await findName(party), note].filter(Boolean).join(' · '),
       findName,
-      describe,
+      describe: line => describe(line, party),
       below,
       transferAction: transfer => reverseButton(transfer, ledger, changed),
       above: account =>

@@ -38,6 +38,9 @@ const ACCOUNTS = LEDGERS.map(ledger =>
 /** @returns {Joined<LedgerAccount>} the accounts that have a balance or hold cash */
 export const allAccounts = () => joined(ACCOUNTS.map(source => source()));
 
+/** What a fleet records for its couriers is not the city's money. */
+const isWithCity = (/** @type {{settlesWith?: string}} */ transfer) => !transfer.settlesWith;
+
 const TRANSFERS = LEDGERS.map(ledger =>
   polledByKey(async key => {
     const [count, kind] = JSON.parse(key);
@@ -45,7 +48,7 @@ const TRANSFERS = LEDGERS.map(ledger =>
     /** @type {import('../../shared/statement/types.js').Transfer[]} */
     const items = [];
     for await (const page of pagesOf(`${ledger.transfers}?${filter}`, Math.min(count, API_PAGE)))
-      if (items.push(...page.items) >= count) break;
+      if (items.push(...page.items.filter(isWithCity)) >= count) break;
     return items.map(transfer => ({ ...transfer, ledger }));
   }, SECONDS),
 );

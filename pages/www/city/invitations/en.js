@@ -5,7 +5,8 @@ export default {
   inviteByLink: 'Invite by link',
   invitation: 'Invitation',
   link: 'Link',
-  linkMeans: 'Send this link to one person. It works once and is shown only now.',
+  linkMeans:
+    'Send this link to one person. It works once and is shown only now. It replaces any unused link for the same role.',
   validUntil: time => `Valid until ${time}.`,
   done: 'Done',
   openInvitations: 'Open invitations',

@@ -6,7 +6,8 @@ export default {
   inviteByLink: 'Convidar por link',
   invitation: 'Convite',
   link: 'Link',
-  linkMeans: 'Envie este link a uma só pessoa. É de uso único e só é mostrado agora.',
+  linkMeans:
+    'Envie esta ligação a uma só pessoa. Funciona uma vez e só é mostrada agora. Substitui as ligações por usar para a mesma função.',
   validUntil: time => `Válido até ${time}.`,
   done: 'Concluir',
   openInvitations: 'Convites pendentes',

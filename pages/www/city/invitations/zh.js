@@ -3,7 +3,7 @@ export default {
   inviteByLink: '生成邀请链接',
   invitation: '邀请',
   link: '链接',
-  linkMeans: '请把链接只发给一个人。链接只能用一次，也只显示这一次。',
+  linkMeans: '请把链接发给本人。链接只能用一次，只显示这一次；同一身份此前未使用的链接随即失效。',
   validUntil: (/** @type {string} */ time) => `${time} 前有效。`,
   done: '完成',
   openInvitations: '未接受的邀请',

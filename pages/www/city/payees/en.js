@@ -3,6 +3,12 @@
 /** @type {typeof import('./zh.js').default} */
 export default {
   allowed: 'May place orders that are paid already',
+  testsOn: 'May place test orders',
+  testsOff: 'Test orders are off',
+  testsMean: 'Its developers use test orders, which reach no store, courier or account.',
+  turnTestsOn: 'Allow test orders',
+  turnTestsOff: 'Turn off test orders',
+  testsBySetting: 'The setting YIKE_SANDBOX_PLATFORMS still allows its test orders.',
   notAllowed: 'Buyers pay through Yike or at the door',
   paidAlreadyMeans:
     'For an order that is paid already, the platform takes the buyer’s money and makes the refunds. It owes you the goods and the delivery.',

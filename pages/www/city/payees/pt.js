@@ -4,6 +4,12 @@ export const isComplete = true;
 /** @type {typeof import('./zh.js').default} */
 export default {
   allowed: 'Pode criar encomendas já pagas',
+  testsOn: 'Pode fazer encomendas de teste',
+  testsOff: 'Encomendas de teste desligadas',
+  testsMean: 'Os seus programadores usam encomendas de teste, que não chegam a lojas, estafetas nem contas.',
+  turnTestsOn: 'Permitir encomendas de teste',
+  turnTestsOff: 'Desligar encomendas de teste',
+  testsBySetting: 'A definição YIKE_SANDBOX_PLATFORMS continua a permitir as suas encomendas de teste.',
   notAllowed: 'Os clientes pagam através do Yike ou na entrega',
   paidAlreadyMeans:
     'Numa encomenda já paga, a plataforma cobra ao cliente e faz os reembolsos. Fica a dever-lhe os artigos e a entrega.',

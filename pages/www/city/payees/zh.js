@@ -1,6 +1,12 @@
 /// Chinese texts. en.js has the same keys.
 export default {
   allowed: '可以下“已付款”订单',
+  testsOn: '可以下测试订单',
+  testsOff: '未开放测试订单',
+  testsMean: '测试订单供平台的开发者联调，不会发给门店或骑手，也不计入账目。',
+  turnTestsOn: '开放测试订单',
+  turnTestsOff: '关闭测试订单',
+  testsBySetting: '配置项 YIKE_SANDBOX_PLATFORMS 仍然允许该平台下测试订单。',
   notAllowed: '顾客通过一刻付款或货到付款',
   paidAlreadyMeans: '“已付款”订单由平台自行向顾客收款和退款，货款和配送费记为平台欠您的款项。',
   allow: '允许“已付款”订单',

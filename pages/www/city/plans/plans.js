@@ -22,16 +22,20 @@ const STATES = ['need', 'project', 'opened', 'satisfied', 'answered'];
  */
 const STATES_OF = { needs: ['need'], running: ['project', 'opened'], completed: ['satisfied'], declined: ['answered'] };
 
-/** @param {CityProject} project */
-const refuse = project =>
+/**
+ * Declines a need, or withdraws a project.
+ * @param {CityProject} project
+ */
+const giveUp = project =>
   openFormDialog({
     title: project.title,
-    button: texts.answer,
+    button: project.state === 'need' ? texts.answer : texts.withdraw,
     successText: texts.isAnswered,
     text: () => texts.everybodyReads,
     fields: [{ name: 'reason', label: texts.whyNot, kind: 'long', max: 500 }],
     run: async ({ reason }) => {
-      await requestWithRetry('POST', `/v1/projects/${project.projectId}/steps`, { step: 'refuse', reason });
+      const step = project.state === 'need' ? 'refuse' : 'withdraw';
+      await requestWithRetry('POST', `/v1/projects/${project.projectId}/steps`, { step, reason });
       await projects().reload();
     },
   });
@@ -44,6 +48,17 @@ const onMap = project =>
 const takeUp = ({ title, projectId }) =>
   runAction(`take up ${projectId}`, async () =>
     (await import('../new-project.js')).openProjectDialog(title, async () => projectId),
+  );
+
+/** @param {CityProject} project */
+const correct = project =>
+  runAction(`correct ${project.projectId}`, async () =>
+    (await import('../new-project.js')).openProjectDialog(
+      project.title,
+      async () => project.projectId,
+      project.spaceId,
+      project,
+    ),
   );
 
 /** @param {CityProject} project */
@@ -80,9 +95,12 @@ function progress({ state, history, satisfaction, isLate, dueOn }) {
 /** @param {CityProject} project */
 const buttons = project =>
   project.state === 'need'
-    ? html`<button class="plain" @click=${() => refuse(project)}>${texts.refuse}</button
+    ? html`<button class="plain" @click=${() => giveUp(project)}>${texts.refuse}</button
         ><button @click=${() => takeUp(project)}>${texts.takeUp}</button>`
-    : nothing;
+    : project.state === 'project'
+      ? html`<button class="plain" @click=${() => giveUp(project)}>${texts.withdraw}</button
+          ><button @click=${() => correct(project)}>${texts.correct}</button>`
+      : nothing;
 
 /** @param {string} view */
 const projectsIn = view => projects().value?.filter(project => STATES_OF[view]?.includes(project.state) ?? true);

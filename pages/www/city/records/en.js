@@ -120,13 +120,23 @@ export default {
   suspended: 'Suspended',
   retireMeans: {
     stores: '',
-    couriers: 'A retired courier gets no new orders. Deliveries in progress are completed.',
+    couriers:
+      'A retired courier goes off shift, and cannot start another. Their login and account stay. They must first finish their deliveries.',
     points:
       'A retired point accepts no drop-offs. Its devices and unused codes stop working, and residents keep their credit. Empty the bins listed here first. This cannot be undone.',
     facilities:
       'Retiring it cancels its upcoming bookings for free, after listing them. Those in progress end normally.',
-    organisations: 'Once it is retired, its users and API clients cannot log in, and its webhooks are deleted.',
+    organisations: 'Its managers and API clients can no longer log in, and its webhooks are deleted.',
   },
+  retireIt: name => `Retire ${name}?`,
+  workStops: {
+    platform: 'It can place no more orders. Its open orders are still delivered.',
+    chain:
+      'Its branches are suspended, and orders for later go to other stores or are cancelled. Branch staff can log in for 24 hours to finish the accepted orders.',
+    fleet: 'Its couriers go off shift. They can log in for 24 hours to finish their deliveries.',
+  },
+  organisationBack:
+    'Restoring brings back its logins, API clients and branches. It must add its webhooks again, and couriers start their own shifts.',
   isRetired: 'Retired',
   takeBack: 'Restore',
   takeBackMeans: 'It will work as before.',

@@ -265,7 +265,7 @@ const organisationOverview = organisation => ({
   main: html`${kindsOf(organisation).map(kind => organisationMain(organisation.id, kind))}`,
   side: html`${kindsOf(organisation).map(kind => logins(`${kind}:${organisation.id}`, kind))}
   ${actsAs(organisation, 'chain') ? chain(m => m.trustCard(organisation.id)) : nothing}
-  ${actsAs(organisation, 'platform') ? platform(m => m.paidAlreadyCard(organisation.id)) : nothing}`,
+  ${actsAs(organisation, 'platform') ? platform(m => m.platformTermsCards(organisation.id)) : nothing}`,
 });
 
 export const OVERVIEWS = {

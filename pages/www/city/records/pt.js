@@ -122,12 +122,21 @@ export default {
   suspended: 'Suspensa',
   retireMeans: {
     stores: '',
-    couriers: 'Deixa de receber encomendas. Conclui as entregas em curso.',
+    couriers: 'Sai de turno e não pode iniciar outro. Mantém o acesso e a conta. Tem de concluir primeiro as entregas.',
     points:
       'Deixa de aceitar entregas. Os dispositivos e os códigos por usar deixam de funcionar, e os residentes mantêm o crédito. Esvazie primeiro os contentores aqui listados. Não pode ser desfeito.',
     facilities: 'Mostra as reservas futuras e cancela-as sem custos. As que estão em curso mantêm-se.',
-    organisations: 'Os seus utilizadores e aplicações perdem o acesso, e os seus webhooks são eliminados.',
+    organisations: 'Os seus gestores e aplicações perdem o acesso, e os seus webhooks são eliminados.',
   },
+  retireIt: name => `Desativar ${name}?`,
+  workStops: {
+    platform: 'Deixa de poder encomendar. As encomendas em curso são entregues.',
+    chain:
+      'As lojas são suspensas, e as encomendas para mais tarde passam para outras lojas ou são canceladas. O pessoal das lojas tem acesso durante 24 horas para concluir as encomendas aceites.',
+    fleet: 'Os estafetas saem de turno. Têm acesso durante 24 horas para concluir as entregas.',
+  },
+  organisationBack:
+    'Reativar repõe os acessos, as aplicações e as lojas. Os webhooks têm de ser adicionados de novo, e os estafetas iniciam os seus turnos.',
   isRetired: 'Desativado',
   takeBack: 'Reativar',
   takeBackMeans: 'Volta a funcionar como antes.',

@@ -1,11 +1,21 @@
 /// One store, courier, facility, recycling point or organisation: loading it, its form, and retiring it.
 import { ApiError } from '../../shared/api.js';
 import { navigate, viewLink, urlState } from '../../shared/url-state.js';
-import { formValuesOf, formField, formFields, isRunning, runAction, parseFormValues } from '../../shared/forms.js';
+import {
+  explainFailure,
+  formValuesOf,
+  formField,
+  formFields,
+  isRunning,
+  openFormDialog,
+  runAction,
+  parseFormValues,
+} from '../../shared/forms.js';
 import { redraw, html, nothing, repeat, showToast } from '../../shared/render.js';
 import { linePlaceholder, lazyView, queueImport } from '../../shared/lazy.js';
-import { errorMessage, commonTexts } from '../../shared/i18n.js';
+import { errorMessage, commonTexts, sentences } from '../../shared/i18n.js';
 import { awaitsDecision, KINDS } from '../kinds.js';
+import { actsAs } from '../lists.js';
 import { recordLayout, recordPlaceholder } from './layout.js';
 import { texts } from './texts.js';
 
@@ -87,16 +97,6 @@ async function write(name, request) {
 }
 
 /**
- * Names the field that the service refused.
- * @param {unknown} failure
- * @param {import('../kinds.js').Field[]} fields
- */
-function explain(failure, fields) {
-  const label = failure instanceof ApiError && fields.find(field => field.name === failure.fields[0]?.field)?.label;
-  return label ? commonTexts.inField(label, errorMessage(failure)) : errorMessage(failure);
-}
-
-/**
  * The place that the form shows; undefined if it was not edited.
  * @param {import('../kinds.js').FormValues} answers
  */
@@ -133,9 +133,21 @@ function save(name, event) {
       }
       showToast(commonTexts.saved);
     } catch (failure) {
-      opened.error = explain(failure, fields);
+      opened.error = explainFailure(failure, fields);
     }
   });
+}
+
+/**
+ * Says what retiring or restoring the open record does.
+ * @param {keyof typeof KINDS} name
+ * @param {boolean} isRetiring
+ */
+function consequence(name, isRetiring) {
+  if (name !== 'organisations') return isRetiring ? texts.retireMeans[name] : texts.takeBackMeans;
+  if (!isRetiring) return texts.organisationBack;
+  const kinds = /** @type {const} */ (['platform', 'chain', 'fleet']).filter(kind => actsAs(opened.record, kind));
+  return sentences(texts.retireMeans.organisations, ...kinds.map(kind => texts.workStops[kind]));
 }
 
 /**
@@ -143,18 +155,26 @@ function save(name, event) {
  * @param {boolean} isRetired
  */
 const retire = (name, isRetired) =>
-  runAction(
-    'retire',
-    () => write(name, async () => KINDS[name].retire?.(opened.record, opened.match, isRetired)),
-    isRetired ? texts.isRetired : texts.isBack,
-  );
+  write(name, async () => KINDS[name].retire?.(opened.record, opened.match, isRetired));
+
+/** @param {keyof typeof KINDS} name */
+const restore = name => runAction('retire', () => retire(name, false), texts.isBack);
+
+/** @param {keyof typeof KINDS} name */
+const askToRetire = name =>
+  openFormDialog({
+    title: texts.retireIt(KINDS[name].name(opened.record)),
+    text: () => html`<p>${consequence(name, true)}</p>`,
+    button: texts.retire,
+    isDestructive: true,
+    successText: name === 'facilities' ? undefined : texts.isRetired,
+    run: () => (name === 'facilities' ? retireFacility() : retire(name, true)),
+  });
 
 /** Retiring a facility cancels its upcoming bookings, so they are listed first. */
-const retireFacility = () =>
-  runAction('retire', async () =>
-    (await queueImport(() => import('../sharing/retire.js'))).retireFacility(cancelsAtMost =>
-      write('facilities', async () => KINDS.facilities.retire?.(opened.record, opened.match, true, cancelsAtMost)),
-    ),
+const retireFacility = async () =>
+  (await queueImport(() => import('../sharing/retire.js'))).retireFacility(cancelsAtMost =>
+    write('facilities', async () => KINDS.facilities.retire?.(opened.record, opened.match, true, cancelsAtMost)),
   );
 
 /**
@@ -194,11 +214,8 @@ function retireCard(name) {
   const isRetired = kind.isRetired(opened.record);
   if (!kind.retire || (isRetired && kind.isRetiredPermanently)) return nothing;
   return html`<div class="card">
-    <p class="soft">${isRetired ? texts.takeBackMeans : texts.retireMeans[name]}</p>
-    <button
-      ?disabled=${isRunning('retire')}
-      @click=${() => (name === 'facilities' && !isRetired ? retireFacility() : retire(name, !isRetired))}
-    >
+    <p class="soft">${consequence(name, !isRetired)}</p>
+    <button ?disabled=${isRunning('retire')} @click=${() => (isRetired ? restore(name) : askToRetire(name))}>
       ${isRetired ? texts.takeBack : texts.retire}
     </button>
   </div>`;

@@ -115,12 +115,19 @@ export default {
   suspended: '已被暂停',
   retireMeans: {
     stores: '',
-    couriers: '停用后不再派单，正在送的会送完。',
+    couriers: '停用后骑手立即下线，不能再上线，登录账号和账目保留。手上的订单须先送完。',
     points:
       '停用后不再接受投放，设备和未使用的投放码随即失效，居民的余额不受影响。请先清空此处列出的回收箱。此操作无法撤销。',
     facilities: '停用时先列出尚未开始的预约，再免费取消。已经开始的照常结束。',
-    organisations: '停用后，其人员和 API 客户端将无法登录，其 Webhook 会被删除。',
+    organisations: '停用后，其管理员和 API 客户端将无法登录，其 Webhook 会被删除。',
   },
+  retireIt: (/** @type {string} */ name) => `停用“${name}”？`,
+  workStops: {
+    platform: '该平台不能再下单，已下的订单照常配送。',
+    chain: '各门店暂停营业，预约订单转给其他门店或取消。店员在 24 小时内仍可登录，完成已接的订单。',
+    fleet: '所属骑手全部下线，24 小时内仍可登录，送完手上的订单。',
+  },
+  organisationBack: '恢复后，登录账号、API 客户端和门店随之恢复。Webhook 需要重新添加，骑手需要自行上线。',
   isRetired: '已停用',
   takeBack: '恢复',
   takeBackMeans: '恢复后可正常使用。',

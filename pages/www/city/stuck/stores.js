@@ -28,7 +28,7 @@ const storeItem = summary => ({
   group: 'stores',
   urgency: 6,
   since: '',
-  title: texts.storeChange,
+  title: summary.confirmed ? texts.storeChange : texts.storeWaits,
   details() {
     const proposed = cachedResource(`/v1/stores/${summary.id}`)?.proposed;
     return {

@@ -72,7 +72,7 @@ export function itemSheet(product) {
   const size =
     sizes.find(each => lineKey(each) === chosen) ??
     inStock.find(countOf) ??
-    inStock.find(each => each.matched) ??
+    inStock.find(each => each.matched && !each.soldOutUntil) ??
     shownSize(product);
   if (!size) return nothing;
   chosen = lineKey(size);

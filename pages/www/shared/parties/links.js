@@ -3,6 +3,7 @@ import { requestWithRetry } from '../api.js';
 import { download, toCsv } from '../csv.js';
 import { errorMessage, formatDay, localDate } from '../i18n.js';
 import { html, icon, nothing, redraw } from '../render.js';
+import { fetchAll } from '../lists.js';
 import { texts } from './texts.js';
 
 /**
@@ -14,6 +15,10 @@ import { texts } from './texts.js';
  */
 
 const AT_ONCE = 3;
+
+/** @param {string} party */
+const hasLogin = async party =>
+  (await fetchAll(`/v1/memberships?party=${encodeURIComponent(party)}`)).some(each => each.subjectKind === 'user');
 
 export class Links {
   /**
@@ -28,6 +33,8 @@ export class Links {
     this.wanted = invitees.filter(each => each.isNew);
     /** @type {Map<Invitee, {link: string, expiresAt: string}>} */
     this.created = new Map();
+    /** @type {Set<Invitee>} */
+    this.withLogin = new Set();
     this.isRunning = false;
     this.isClosed = false;
     this.savedCount = 0;
@@ -42,6 +49,10 @@ export class Links {
     const work = async () => {
       for (let next = missing.shift(); next && !this.message; next = missing.shift()) {
         try {
+          if (!next.isNew && (await hasLogin(next.party))) {
+            this.withLogin.add(next);
+            continue;
+          }
           const invitation = { role: this.role, party: next.party, label: next.name };
           this.created.set(next, await requestWithRetry('POST', '/v1/invitations', invitation));
         } catch (failure) {
@@ -72,8 +83,9 @@ export class Links {
   }
 
   view() {
-    const { created, wanted, invitees } = this;
-    if (this.isRunning) return html`<p role="status">${texts.creating(created.size, wanted.length)}</p>`;
+    const { created, wanted, withLogin, invitees } = this;
+    if (this.isRunning)
+      return html`<p role="status">${texts.creating(created.size + withLogin.size, wanted.length)}</p>`;
     const [first] = created.values();
     const inviteAll = () => {
       this.wanted = invitees;
@@ -91,6 +103,7 @@ export class Links {
             <button @click=${() => this.create()}>${texts.tryAgain}</button>`
         : nothing
     }
+    ${withLogin.size ? html`<p>${texts.haveLogin(withLogin.size)}</p>` : nothing}
     ${wanted.length < invitees.length ? html`<button @click=${inviteAll}>${texts.inviteKnown(invitees.length - wanted.length)}</button>` : nothing}`;
   }
 }

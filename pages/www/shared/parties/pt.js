@@ -11,7 +11,8 @@ export default {
   download: count => `Descarregar ${many(count, 'convite', 'convites')}`,
   linksMean: day =>
     `Cada ligação funciona uma vez, até ${day}. Quem a tiver pode entrar, por isso envie cada uma só ao seu destinatário.`,
-  inviteKnown: count => `Criar também convites para os ${count} já registados`,
+  inviteKnown: count => `Criar também ligações para os ${count} já registados, anulando as anteriores`,
+  haveLogin: count => `Não foi criada ligação para os ${count} que já têm acesso.`,
   tryAgain: 'Criar os convites em falta',
   link: 'Convite',
   validUntil: 'Válido até',

@@ -148,7 +148,9 @@ export function statementView({
     const sum = (/** @type {number} */ amount) => formatMoney({ amount, currency });
     const { source, items } = transfers();
     const payout = items.find(transfer => transfer.kind === 'payout' && !transfer.reversedAt);
-    const refunded = 0 - (totals.amounts.refund ?? 0) - (totals.amounts.delivery_refund ?? 0);
+    // A carrier bears a refund by compensating the store.
+    const { refund = 0, delivery_refund: deliveryRefund = 0, compensation = 0 } = totals.amounts;
+    const refunded = 0 - refund - deliveryRefund - Math.min(compensation, 0);
     return html`<div class="figures">
       ${figure(
         ...amountDue(account),

@@ -6,6 +6,7 @@ import { commonTexts } from '../../shared/i18n.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon, live, loadingPage, nothing, redraw, showToast } from '../../shared/render.js';
 import { activeBranches, branches, chain, titleOf } from './chain.js';
+import { changeOf, differences } from './hours-changes.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Hours} Hours */
@@ -26,33 +27,22 @@ let setsWeek = false;
 let chosen = null;
 let search = '';
 
-/**
- * @param {unknown} a
- * @param {unknown} b
- */
-const isSame = (a, b) => JSON.stringify(a) === JSON.stringify(b);
-
-/**
- * Returns what the user has changed, as the API's request.
- * @param {{hours: Hours, before: Hours}} edited
- */
-function changeOf({ hours: { weekly, exceptions = [] }, before: { exceptions: saved = [] } }) {
-  return {
-    weekly: setsWeek ? weekly : [],
-    exceptions: exceptions.filter(each => !saved.some(other => isSame(each, other))),
-    regularDates: saved.map(each => each.date).filter(date => !exceptions.some(each => each.date === date)),
-  };
-}
-
 /** @param {import('../../types.js').ChainHoursResult['stores']} changed */
 function effects(changed) {
-  const affected = changed.filter(store => store.affectedOrders.length);
-  return affected.length
-    ? html`<p class="hot">${texts.ordersAffected}</p>
-        <ul class="list">
-          ${affected.map(store => html`<li><span class="grow">${titleOf(store)}</span><b>${texts.orderCount(store.affectedOrders.length)}</b></li>`)}
-        </ul>`
-    : html`<p>${texts.noOrdersAffected}</p>`;
+  const isAffecting = changed.some(store => store.affectedOrders.length);
+  return html`<p class=${isAffecting ? 'hot' : ''}>${isAffecting ? texts.ordersAffected : texts.noOrdersAffected}</p>
+    <ul class="list">
+      ${[...changed]
+        .sort((a, b) => b.affectedOrders.length - a.affectedOrders.length)
+        .map(
+          ({ before, after, affectedOrders, ...store }) =>
+            html`<li>
+              <span class="grow"
+                >${titleOf(store)}${before && after ? differences(before, after).map(line => html`<small class="line">${line}</small>`) : nothing}</span
+              >${affectedOrders.length ? html`<b class="hot">${texts.orderCount(affectedOrders.length)}</b>` : nothing}
+            </li>`,
+        )}
+    </ul>`;
 }
 
 /**
@@ -128,12 +118,11 @@ export function hoursPage() {
   if (!first || !source || !before) return loadingPage();
   const hours = draft?.hours ?? before;
   const edit = (/** @type {Hours} */ next) => {
-    setsWeek ||= next.weekly !== hours.weekly;
     draft = { hours: next, before };
     redraw();
   };
   const { week, special } = hoursCards(hours, edit, false);
-  const change = changeOf({ hours, before });
+  const change = changeOf(before, hours, setsWeek);
   const isEmpty = Object.values(change).every(part => !part.length) || chosen?.size === 0;
   return html`<main class="split">
     <p class="note across">${texts.hoursFrom(titleOf(first))}</p>

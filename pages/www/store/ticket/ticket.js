@@ -130,7 +130,7 @@ export async function printOrder(offer, width) {
       <h2>${offer.window ? scheduledText(offer.window) : dueText(offer)}</h2>
       ${
         offer.window && offer.fulfilment === 'pickup' ? html`<h2>${storeTexts.forCollection}</h2>` : nothing
-      }${heading(order.placedAt)}
+      }${order.pickupPlace && !order.pickupPlace.storeId ? html`<h2>${nameOf(order.pickupPlace)}</h2>` : nothing}${heading(order.placedAt)}
       ${
         order.recipient?.note
           ? html`<div>

@@ -12,7 +12,8 @@ yike:
     consumes: >-
       order.placed.v1, order.authorised.v1, order.cancelled.v1, order.unfulfilled.v1, order.returned.v1,
       order.completed.v1, delivery.picked_up.v1, round.closed.v1, order.changed_to_pickup.v1, order.postponed.v1,
-      order.passed_on.v1, language.words_changed.v1, holidays.changed.v1
+      order.passed_on.v1, language.words_changed.v1, holidays.changed.v1, organisation.retired.v1,
+      organisation.restored.v1
   security:
     public-paths: /v1/products, /v1/product-photos/*, /v1/sellers, /v1/sellers/*, /v1/cart-plans
   http:

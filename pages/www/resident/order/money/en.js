@@ -62,6 +62,8 @@ export default {
   nextStoreMeans: 'This is a new order with its own payment. Your first payment is refunded.',
   nextStoreLacks: names => `It lacks ${names}.`,
   orderThere: sum => `Order there for ${sum}`,
+  payCashInstead: 'Your credit does not cover this, so you pay in cash when you get the order.',
+  payDebtFirst: 'Pay what you owe for an earlier order before you order from another store.',
   noNextStore: 'No other nearby store can take this order now.',
   orderedAgain: 'View the new order',
   expected: time => `Expected by ${time}`,

@@ -94,6 +94,17 @@ function requote(order) {
 const returnedCoupon = ({ coupon }) => coupon && availableCoupons().find(each => each.couponId === coupon.couponId);
 
 /**
+ * Whether the order was paid with credit that does not cover the new total; undefined while the credit loads.
+ * @param {Order} order
+ * @param {import('../../../types.js').Money} toPay
+ */
+function lacksCredit({ payment }, toPay) {
+  if (payment?.method !== 'credit') return false;
+  const balance = cachedGet(`/v1/residents/${me.id}/credit`)?.balance;
+  return balance && balance.amount < toPay.amount;
+}
+
+/**
  * The new order is paid like the old one.
  * @param {Order} order
  */
@@ -114,9 +125,10 @@ async function invoiceOf({ orderId }) {
 /**
  * @param {Order} order
  * @param {Quote} quote
+ * @param {object} payment
  * @param {import('../../../types.js').Coupon} [coupon]
  */
-const placeOrder = (order, quote, coupon) =>
+const placeOrder = (order, quote, payment, coupon) =>
   tryAction(async () => {
     const { destination, recipient, payer, lines } = order;
     // Goods with an age limit are handed over in person.
@@ -134,7 +146,7 @@ const placeOrder = (order, quote, coupon) =>
           couponId: coupon?.couponId,
           totalAtMost: quote.total && lessCoupon(quote.total, coupon),
           reference: referenceAfter(order),
-          payment: paymentLike(order),
+          payment,
           destination,
           recipient,
           payer,
@@ -164,6 +176,10 @@ function offerCard(order, quote) {
     returned?.storeIds.includes(quote.storeId ?? '') && !obstacleText(returned, quote) ? returned : undefined;
   const toPay = lessCoupon(total, coupon);
   const more = { ...toPay, amount: toPay.amount - order.total.amount };
+  const isShort = lacksCredit(order, toPay);
+  const payment = isShort ? { method: 'cash' } : paymentLike(order);
+  const isBarred = quote.debts?.length && toPay.amount > 0 && !['provider', 'credit'].includes(payment.method ?? '');
+  if (isBarred) return html`<p class="note"><span>${texts.payDebtFirst}</span></p>`;
   const store = storeNameIn(quote);
   const heading = more.amount > 0 ? texts.dearerStore(store, formatMoney(more)) : texts.nextStore(store);
   return html`<section class="card warn">
@@ -172,7 +188,12 @@ function offerCard(order, quote) {
     ${lacking.length ? html`<p class="bad">${texts.nextStoreLacks(lacking.join(commonTexts.comma))}</p>` : nothing}
     ${returned ? html`<p>${coupon ? couponTexts.appliesThere(formatMoney(coupon.amount)) : couponTexts.notThere} ${reducedText(coupon, quote)}</p>` : nothing}
     ${order.payment?.checkout ? html`<p class="soft">${texts.nextStoreMeans}</p>` : nothing} ${actionError()}
-    <button class="go" ?disabled=${actionState.isBusy} @click=${() => placeOrder(order, quote, coupon)}>
+    ${isShort ? html`<p>${texts.payCashInstead}</p>` : nothing}
+    <button
+      class="go"
+      ?disabled=${actionState.isBusy || isShort === undefined}
+      @click=${() => placeOrder(order, quote, payment, coupon)}
+    >
       ${texts.orderThere(formatMoney(toPay))}
     </button>
   </section>`;

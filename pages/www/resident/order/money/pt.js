@@ -68,6 +68,8 @@ export default {
   nextStoreMeans: 'É uma nova encomenda, com pagamento próprio. O primeiro pagamento é devolvido.',
   nextStoreLacks: names => `Não tem ${names}.`,
   orderThere: sum => `Encomendar aí por ${sum}`,
+  payCashInstead: 'O seu crédito não chega, por isso paga em dinheiro ao receber a encomenda.',
+  payDebtFirst: 'Pague o que deve de uma encomenda anterior antes de encomendar noutra loja.',
   noNextStore: 'De momento, nenhuma outra loja próxima pode aceitar esta encomenda.',
   orderedAgain: 'Ver a nova encomenda',
   expected: time => `Prevista até às ${time}`,

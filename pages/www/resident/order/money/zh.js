@@ -58,6 +58,8 @@ export default {
   nextStoreMeans: '这是一笔新订单，需要重新支付。原订单的款项会原路退回。',
   nextStoreLacks: (/** @type {string} */ names) => `该店缺货：${names}。`,
   orderThere: (/** @type {string} */ sum) => `换这家店下单 ${sum}`,
+  payCashInstead: '余额不够支付这一单，请在收货时付现金。',
+  payDebtFirst: '请先付清之前订单的欠款，再从其他门店下单。',
   noNextStore: '附近暂时没有其他门店可以接这一单。',
   orderedAgain: '查看新订单',
   expected: (/** @type {string} */ time) => `预计 ${time} 前`,

@@ -10,6 +10,7 @@ export default {
   orderNumber: 'Order no.',
   orderDay: 'Order date',
   store: 'Store',
+  courier: 'Courier',
   otherParty: 'Paid to or by',
   reference: 'Reference',
   adjustmentReason: 'Reason for the adjustment',

@@ -10,6 +10,7 @@ export default {
   orderNumber: 'N.º da encomenda',
   orderDay: 'Data da encomenda',
   store: 'Loja',
+  courier: 'Estafeta',
   otherParty: 'Pago a ou por',
   reference: 'Referência',
   adjustmentReason: 'Motivo do ajuste',

@@ -16,7 +16,7 @@ import { texts } from './texts.js';
  * @property {string} path the account's API path
  * @property {import('../range.js').Range} range
  * @property {string} name the party's name
- * @property {(party: string) => Promise<string>} [findName] names the other party of a transfer
+ * @property {(party: string) => Promise<string>} [findName] names the other party of a transfer, or a courier
  */
 
 /**
@@ -58,7 +58,7 @@ export async function downloadStatement(request) {
 
   /** @type {Map<string | undefined, string>} */
   const otherParties = new Map();
-  for (const other of new Set(lines.map(line => line.transferParty)))
+  for (const other of new Set(lines.map(line => line.transferParty ?? line.courier)))
     if (other && other !== party && findName) otherParties.set(other, await findName(other));
 
   const used = new Set(lines.flatMap(line => Object.keys(line.amounts)));
@@ -70,6 +70,7 @@ export async function downloadStatement(request) {
     [texts.orderNumber, line => line.orderNumber],
     [texts.orderDay, line => line.orderPlacedAt && localDate(line.orderPlacedAt)],
     [texts.store, line => (path.includes('/store:') ? '' : storeNameIn(line))],
+    [texts.courier, line => otherParties.get(line.courier)],
     [texts.otherParty, line => otherParties.get(line.transferParty)],
     [texts.reference, line => referenceCell(line.transferReference ?? line.orderReference, line.inCash)],
     [texts.adjustmentReason, line => line.adjustmentReasons?.join(' / ')],

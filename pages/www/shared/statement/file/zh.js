@@ -8,6 +8,7 @@ export default {
   orderNumber: '订单号',
   orderDay: '下单日期',
   store: '门店',
+  courier: '骑手',
   otherParty: '对方',
   reference: '流水号或参考号',
   adjustmentReason: '调账原因',

@@ -10,10 +10,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// Which platforms may place test orders. By default, none may.
+/// Which platforms may place test orders. An operator can allow further ones.
 ///
 /// @param platforms Ids of test platforms, whose orders are all test orders. `any` lets every platform
-///     place test orders beside its real ones. Empty: no test orders.
+///     place test orders beside its real ones. Empty: only those that an operator allows in the console.
 /// @param every Delay between two steps of a test order.
 @Validated
 @ConfigurationProperties("yike.sandbox")

@@ -30,6 +30,20 @@ class BorrowPageTest extends PageTest {
     }
 
     @Test
+    void anExactMatchComesBeforeAPartialOneOfAnotherKind() {
+        api.lists("/v1/resources", """
+                {'resourceId': 'saw', 'facilityId': 'f', 'facilityName': 'Yunqi Centre', 'kind': 'items',
+                 'name': 'Hand saw', 'features': []}""");
+        new FakeShop(platform).sells(FakeShop.product("护手霜", "Hand cream", FakeShop.size("cream", "护手霜", "", 890)));
+        api.lists("/v1/outlets");
+        api.offers("{'pickups': false}");
+
+        Page phone = open("/resident/search/?q=hand+cream&lat=31.23&lng=121.47", 390);
+
+        assertThat(phone.locator(".results li")).containsText(new String[] {"Hand cream", "Hand saw"});
+    }
+
+    @Test
     void aGuestFindsTheDrillLogsInAndSeesOneCode() {
         platform.login = FakePlatform.Login.LOST;
         api.lists("/v1/resources", """

@@ -284,7 +284,7 @@ class BranchesPageTest extends PageTest {
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
 
         assertThat(api.received("POST /v1/chains/7/hours-changes")).isEqualTo(json("""
-                {'weekly': [], 'exceptions': [{'date': '2099-02-02', 'openings': []}], 'regularDates': [],
+                {'weekly': [], 'days': [], 'exceptions': [{'date': '2099-02-02', 'openings': []}], 'regularDates': [],
                  'storeIds': [], 'trial': false}"""));
     }
 

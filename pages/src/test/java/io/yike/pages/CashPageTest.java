@@ -37,7 +37,7 @@ class CashPageTest extends PageTest {
             transfer.putAll(Map.of("reversedAt", ledger.time(), "reversalReason", body.getOrDefault("reason", "")));
             return transfer;
         });
-        Page page = browsers.open(platform.uri() + "/fleet/", 390, "en");
+        Page page = browsers.open(platform.uri() + "/fleet/?view=accounts", 390, "en");
 
         assertThat(card(page, "Your account with the city").locator("dd")).hasText(new String[] {"€4.00", "€29.00"});
         assertThat(page.getByText("Holds €29.00 in cash")).isVisible();

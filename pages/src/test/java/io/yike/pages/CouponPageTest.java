@@ -183,6 +183,7 @@ class CouponPageTest extends PageTest {
     void offersTheNextStoreWithTheCouponOnlyIfItTakesPart() {
         api.stub("GET /v1/orders/o1", order("unfulfilled"));
         api.stub("GET /v1/orders/o1/money", "{'paid': %s, 'unpaid': %1$s, 'released': %1$s}".formatted(yuan(0)));
+        api.stub("GET /v1/orders/o1/invoice", "{'title': 'Ninghai Trading'}");
         quoteFrom("s2");
         api.lists("/v1/coupons", coupon("available", "s1"));
         Page phone = open("/resident/order/?id=o1");
@@ -197,6 +198,8 @@ class CouponPageTest extends PageTest {
         press(phone, "Order there for ¥54.00");
 
         assertOrdered("s2", "k1", 5400);
+        assertThat(api.received("POST /v1/orders").at("/invoice/title").asString())
+                .isEqualTo("Ninghai Trading");
         assertThat(api.received("POST /v1/orders").path("payment")).isEqualTo(json("{'method': 'cash'}"));
     }
 

@@ -131,7 +131,7 @@ class MachinePageTest extends PageTest {
         String id = "01937f3c-6f4e-7a10-8f6b-0f0f3d1c2901";
         api.stub("GET /v1/orders/" + id, """
                 {'orderId': '%s', 'state': 'accepted', 'unattended': true, 'fulfilment': 'pickup', 'number': 3,
-                 'storeName': '楼下售货机', 'placedAt': '%s', 'promiseAt': '%2$s', 'deliveryFee': %s, 'total': %s,
+                 'storeName': '楼下售货机', 'pickupPlace': {'name': '楼下售货机'}, 'placedAt': '%s', 'promiseAt': '%2$s', 'deliveryFee': %s, 'total': %s,
                  'lines': [{'line': 1, 'sku': 'cola', 'name': '可乐', 'quantity': 1, 'unitPrice': %4$s}]}""".formatted(id, Instant.now(), yuan(0), yuan(400)));
         api.stub("GET /v1/orders/" + id + "/pickup-code", "{'code': '480215', 'collectBy': '%s'}".formatted(later));
 

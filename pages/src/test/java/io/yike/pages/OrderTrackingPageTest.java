@@ -182,6 +182,15 @@ class OrderTrackingPageTest extends PageTest {
     }
 
     @Test
+    void saysWhereToCollectAnOrderThatWentToAnotherStore() {
+        order.remove("delivery");
+        var place = Map.of("name", "桥头小店", "changedAt", in(Duration.ZERO));
+        order.putAll(Map.of("state", "placed", "fulfilment", "pickup", "pickupPlace", place));
+
+        assertThat(openOrder().locator("main")).containsText("取货地点已变更，请到桥头小店取货。如不方便，可以免费取消。");
+    }
+
+    @Test
     void namesTheDayOfAScheduledOrder() {
         Duration ahead = Duration.ofDays(3);
         order.putAll(Map.of("state", "placed", "window", Map.of("start", in(ahead), "end", in(ahead.plusMinutes(30)))));

@@ -267,6 +267,7 @@ class PayingPageTest extends PageTest {
                                 ? quote("s3", "['wechat_h5']")
                                 : quote("s2", "[]")));
         api.stub("POST /v1/orders", order("o2", "placed", "pending"));
+        api.stub("GET " + ORDER + "/invoice", "{'title': 'Ninghai Trading'}");
         Page page = open("/resident/order/?id=o1", PHONE, "en-GB");
 
         assertThat(page.getByText("¥33.60 is on its way back")).isVisible();

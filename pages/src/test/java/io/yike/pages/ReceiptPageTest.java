@@ -50,7 +50,7 @@ class ReceiptPageTest extends PageTest {
         assertThat(page.locator(".receipt header")).containsText("Morning Mart");
         assertThat(page.locator(".receipt header")).containsText("晨篱商贸有限公司");
         assertThat(page.locator(".bill dt"))
-                .containsText(new String[] {"Congee", "<b>梨</b>", "Subsidy", "Price difference", "Late delivery"});
+                .containsText(new String[] {"Congee", "<b>梨</b>", "Subsidy", "Out of stock: 茶", "Late delivery"});
         assertThat(page.getByText("instead of Pork bun")).isVisible();
         assertThat(page.getByText("480 g × ")).containsText("10.00/500 g");
         assertAmounts(page, "12.00", "9.60", "−7.00", "4.00", "18.60", "22.00", "−3.40", "−4.00", "14.60", "0.28");

@@ -70,7 +70,7 @@ class RoundPageTest extends PageTest {
         assertThat(order.path("fulfilment").asString()).isEqualTo("pickup");
         assertThat(order.at("/destination/point/lat").asDouble()).isEqualTo(31.24);
         assertThat(phone.locator("main")).containsText("已参团，等待截单");
-        assertThat(phone.locator(".round")).containsText("南门自提");
+        assertThat(phone.locator("main .card").first()).containsText("南门");
         assertThat(String.valueOf(phone.evaluate("localStorage.getItem('guest basket ')")))
                 .contains("toast");
 
@@ -145,6 +145,39 @@ class RoundPageTest extends PageTest {
         assertThat(postponed.has("closesAt")).isFalse();
     }
 
+    @Test
+    void offersNoSecondCartToAResidentWhoHasJoined() {
+        platform.party = "resident:1";
+        round("'state': 'open', 'ordersPerResident': 1");
+        api.lists("/v1/orders", "{'orderId': 'o1', 'roundId': 'r1', 'state': 'placed', 'lines': []}");
+
+        Page phone = browsers.open(platform.uri() + "/resident/round/?id=r1", 390, "en-GB");
+
+        assertThat(phone.locator("main")).containsText("You have joined this group buy");
+        assertThat(phone.locator(".stepper, button.big")).hasCount(0);
+    }
+
+    @Test
+    void appliesAMembersSubsidy() {
+        platform.party = "resident:1";
+        api.lists("/v1/orders");
+        api.lists("/v1/allowances", """
+                {'programmeId': 'p1', 'name': 'Fruit for seniors', 'storeIds': ['s1'], 'goods': [{'sku': 'toast'}],
+                 'subsidy': %s, 'subsidyLeft': %1$s, 'periodStart': '2020-01-01'}""".formatted(yuan(500)));
+        api.stub("POST /v1/quotes", """
+                {'quoteId': 'q1', 'serviceable': true, 'storeId': 's1', 'goodsTotal': %s, 'total': %1$s,
+                 'subsidy': %s, 'promiseAt': '%s', 'expiresAt': '%3$s'}""".formatted(yuan(1790), yuan(500), closes));
+        Page phone = browsers.open(platform.uri() + "/resident/round/?id=r1", 390, "en-GB");
+
+        phone.locator(".stepper .go").click();
+        phone.locator("button.big").click();
+
+        assertThat(phone.locator("main")).containsText("Fruit for seniors");
+        JsonNode question = api.received("POST /v1/quotes");
+        assertThat(question.path("programmeId").asString()).isEqualTo("p1");
+        assertThat(question.path("roundId").asString()).isEqualTo("r1");
+    }
+
     private void round(String state) {
         String round = """
                 {'roundId': 'r1', 'storeId': 's1', 'storeName': '晨篱便利', 'title': '%s', 'skus': ['toast'], %s,
@@ -157,7 +190,7 @@ class RoundPageTest extends PageTest {
     private void order(String state) {
         api.stub("GET /v1/orders/o1", """
                 {'orderId': 'o1', 'roundId': 'r1', 'onlyStoreId': 's1', 'fulfilment': 'pickup', %s, 'window': %s,
-                 'placedAt': '%s', 'deliveryFee': %s, 'total': %s,
+                 'pickupPlace': {'name': '南门'}, 'placedAt': '%s', 'deliveryFee': %s, 'total': %s,
                  'lines': [{'line': 1, 'sku': 'toast', 'name': '砂糖橘', 'quantity': 1, 'unitPrice': %5$s}]}""".formatted(state, window(), Instant.now(), yuan(0), yuan(2290)));
     }
 

@@ -282,8 +282,7 @@ class ShopPageTest extends PageTest {
         api.stub("POST /v1/cart-plans", """
                 {'unavailable': [], 'groups': [{'seller': {'storeId': 's1', 'name': '早点铺'}, 'onlyThisStore': false,
                   'lines': [{'index': 0, 'price': {'amount': 600, 'currency': 'CNY'}, %s}]}]}""".formatted(until));
-        api.stub(
-                "GET /v1/time-slots", "{'asSoonAsPossible': true, 'slots': [%s, %s]}".formatted(period(2), period(48)));
+        api.stub("GET /v1/time-slots", "{'asSoonAsPossible': true, 'slots': [%s]}".formatted(period(48)));
         Page phone = open("/resident/shop/", DOOR);
 
         assertThat(phone.locator("main")).containsText("今日售罄");
@@ -291,6 +290,7 @@ class ShopPageTest extends PageTest {
         press(phone, "加入购物车：包子");
         press(phone, "去结算");
         assertThat(phone.locator(".when")).containsText("包子今日已售罄");
+        assertThat(platform.requests).anyMatch(request -> request.contains("packedFrom="));
         screenshot(phone, "checkout-sold-out-today");
         press(phone, "提交订单 ¥10.00");
 

@@ -434,8 +434,8 @@ class StorePageTest extends PageTest {
     void keepsTypedHoursAfterAnEditConflict() {
         Page page = store("#/hours");
         assertThat(page.getByLabel("添加日期")).isVisible();
-        platform.store.editElsewhere();
         page.getByLabel("添加日期").fill("2030-01-01");
+        platform.store.editElsewhere();
         press(page, "保存");
         assertThat(page.getByText("已被他人修改")).isVisible();
 

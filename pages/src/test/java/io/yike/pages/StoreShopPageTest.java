@@ -43,6 +43,7 @@ class StoreShopPageTest extends PageTest {
         api.lists("/v1/sellers", DAYBREAK, GREENS);
         api.stub("GET /v1/sellers/s2", GREENS);
         api.lists("/v1/orders");
+        api.stub("GET /v1/orders/o0/invoice", "{'title': 'Ninghai Trading'}");
         api.stub("POST /v1/orders", "{'orderId': 'o1', 'state': 'offered'}");
         api.stub("GET /v1/orders/o1", "{'orderId': 'o1', 'state': 'offered'}");
         platform.stubs.put(
@@ -260,6 +261,8 @@ class StoreShopPageTest extends PageTest {
         press(open("../order/?id=o0"), "Order there for ¥17.00");
 
         assertOrdered("s2", "1001");
+        assertThat(api.received("POST /v1/orders").at("/invoice/title").asString())
+                .isEqualTo("Ninghai Trading");
         assertThat(api.received("POST /v1/orders").findValuesAsString("seenAtStoreId"))
                 .containsExactly("s1");
     }

@@ -125,25 +125,30 @@ class ProjectsController implements ProjectsApi {
     public ResponseEntity<ProjectJson> stepProject(UUID projectId, ProjectStepJson body) {
         currentCaller.get().require(Role.OPERATOR);
         StepResult step = switch (body.getStep()) {
-            case TAKE_UP ->
-                runProject.takeUp(
-                        projectId,
-                        new Plan(
-                                body.getSpaceId(),
-                                required(body.getOwner(), "owner"),
-                                required(body.getDueOn(), "dueOn"),
-                                body.getPromise(),
-                                body.getPriceCeiling()));
-            case REFUSE -> runProject.refuse(projectId, required(body.getReason(), "reason"));
+            case TAKE_UP -> runProject.plan(projectId, State.NEED, plan(body), today());
+            case CORRECT -> runProject.plan(projectId, State.PROJECT, plan(body), today());
+            case REFUSE -> runProject.giveUp(projectId, State.NEED, required(body.getReason(), "reason"));
+            case WITHDRAW -> runProject.giveUp(projectId, State.PROJECT, required(body.getReason(), "reason"));
         };
         return switch (step) {
             case StepResult.Done(Project project) -> ResponseEntity.ok(json(project));
             case StepResult.NoSuchProject() -> throw Refusals.notFound();
             case StepResult.WrongState() ->
                 throw Refusals.conflict("step_not_possible", "The project's state does not allow this step");
+            case StepResult.DueInThePast() ->
+                throw Refusals.malformed("dueOn", "out_of_range", "must not be in the past");
             case StepResult.NoSuchSpace() ->
                 throw Refusals.unprocessable("space_unknown", "No such vacant space", "spaceId");
         };
+    }
+
+    private static Plan plan(ProjectStepJson body) {
+        return new Plan(
+                body.getSpaceId(),
+                required(body.getOwner(), "owner"),
+                required(body.getDueOn(), "dueOn"),
+                body.getPromise(),
+                body.getPriceCeiling());
     }
 
     private static <T> T required(@Nullable T value, String field) {

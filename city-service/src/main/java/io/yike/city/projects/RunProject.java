@@ -14,7 +14,9 @@ import io.yike.travel.Coordinate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Service;
@@ -26,6 +28,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// need ─ taken up ─► project ─ an outlet there has a customer  ─► opened ─ survey: enough are satisfied ─► satisfied
 ///  └─ refused with a reason ─► answered                             └────── survey: fewer are ─► need
 /// ```
+///
+/// Until it opens, a project can be corrected, or withdrawn with a reason.
 @Service
 public class RunProject implements DeadlineHandler {
 
@@ -98,10 +102,22 @@ public class RunProject implements DeadlineHandler {
         record WrongState() implements StepResult {}
 
         record NoSuchSpace() implements StepResult {}
+
+        record DueInThePast() implements StepResult {}
     }
 
-    StepResult takeUp(UUID projectId, Plan plan) {
-        return step(projectId, project -> {
+    /// Sets the plan of a need, or replaces that of a project. A late project may keep its due date.
+    ///
+    /// @param from the state that it must be in
+    StepResult plan(UUID projectId, State from, Plan plan, LocalDate today) {
+        return step(projectId, from, project -> {
+            Plan before = project.plan();
+            if (plan.dueOn().isBefore(today)
+                    && !(from == State.PROJECT
+                            && before != null
+                            && before.dueOn().equals(plan.dueOn()))) {
+                return new StepResult.DueInThePast();
+            }
             Instant now = clock.instant();
             UUID spaceId = plan.spaceId();
             Space space = spaceId == null ? null : spaces.find(spaceId).orElse(null);
@@ -112,22 +128,18 @@ public class RunProject implements DeadlineHandler {
         });
     }
 
-    StepResult refuse(UUID projectId, String reason) {
-        return step(projectId, project -> done(project.to(State.ANSWERED, clock.instant()), reason));
+    /// Refuses a need, or withdraws a project.
+    StepResult giveUp(UUID projectId, State from, String reason) {
+        return step(projectId, from, project -> done(project.to(State.ANSWERED, clock.instant()), reason));
     }
 
-    @FunctionalInterface
-    private interface NeedAction {
-        StepResult apply(Project need);
-    }
-
-    private StepResult step(UUID projectId, NeedAction action) {
+    private StepResult step(UUID projectId, State from, Function<Project, StepResult> action) {
         StepResult step = transactions.execute(_ -> {
             Project project = projects.lock(projectId).orElse(null);
             if (project == null) {
                 return new StepResult.NoSuchProject();
             }
-            return project.state() == State.NEED ? action.apply(project) : new StepResult.WrongState();
+            return project.state() == from ? action.apply(project) : new StepResult.WrongState();
         });
         return step == null ? new StepResult.WrongState() : step;
     }

@@ -23,6 +23,7 @@ record SimulatorVariables(PaymentProviderPart simulators, Secrets secrets, URI g
             "booking-reminded",
             "recycling-pickup-reminded",
             "order-unfulfilled",
+            "order-pickup-moved",
             "order-ready",
             "booking-due-soon",
             "booking-overdue",

@@ -45,6 +45,9 @@ public class Couriers {
             FROM courier JOIN courier_position USING (courier_id)
             WHERE\s""" + ON_DUTY;
 
+    private static final String OF_RETIRED_FLEET =
+            "EXISTS (SELECT FROM fleet_standing AS fleet WHERE fleet.fleet_id = courier.fleet_id AND fleet.retired)";
+
     private final JdbcClient jdbc;
     private final PerCourierThrottle contactThrottle = new PerCourierThrottle();
     private final Map<UUID, Employment> employments = new ConcurrentHashMap<>();
@@ -210,7 +213,7 @@ public class Couriers {
     /// Returns a fleet's couriers, including retired ones.
     ///
     /// @param fleetId null for the independent couriers
-    List<Courier> listOfFleet(@Nullable UUID fleetId) {
+    public List<Courier> listOfFleet(@Nullable UUID fleetId) {
         return jdbc.sql("SELECT * FROM courier WHERE fleet_id IS NOT DISTINCT FROM :fleetId::uuid AND store_id IS NULL")
                 .param("fleetId", fleetId)
                 .query(Row.to(Couriers::courier))
@@ -232,9 +235,18 @@ public class Couriers {
                 .list();
     }
 
-    /// Whether any courier is registered and not retired. A store's own staff do not count.
+    public boolean isOfRetiredFleet(UUID courierId) {
+        return jdbc.sql("SELECT EXISTS (SELECT FROM courier WHERE courier_id = :id AND " + OF_RETIRED_FLEET + ")")
+                .param("id", courierId)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Whether any courier is registered, and neither they nor their fleet is retired. A store's own staff do not
+    /// count.
     public boolean hasAny() {
-        return jdbc.sql("SELECT EXISTS (SELECT FROM courier WHERE NOT retired AND store_id IS NULL)")
+        return jdbc.sql("SELECT EXISTS (SELECT FROM courier WHERE NOT retired AND store_id IS NULL AND NOT "
+                        + OF_RETIRED_FLEET + ")")
                 .query(Boolean.class)
                 .single();
     }

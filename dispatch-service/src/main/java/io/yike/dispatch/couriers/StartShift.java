@@ -21,20 +21,30 @@ public class StartShift {
         this.clock = clock;
     }
 
-    /// Starts the shift, or changes only its end if it has already started. Returns a retired courier unchanged, and
-    /// empty for an unknown one.
+    /// The outcome of starting a shift.
+    public sealed interface ShiftStart {
+        record Started(Courier courier) implements ShiftStart {}
+
+        /// The courier or their fleet is retired.
+        record Retired() implements ShiftStart {}
+    }
+
+    /// Starts the shift, or changes only its end if it has already started. Returns empty for an unknown courier.
     ///
     /// @param until the end of the shift; null keeps the current end, or starts an open-ended shift
     @Transactional
-    public Optional<Courier> start(UUID courierId, @Nullable Instant until) {
+    public Optional<ShiftStart> start(UUID courierId, @Nullable Instant until) {
         return couriers.findLocked(courierId).map(courier -> {
-            if (courier.retired() || (courier.onShift() && until == null)) {
-                return courier;
+            if (courier.retired() || couriers.isOfRetiredFleet(courierId)) {
+                return new ShiftStart.Retired();
+            }
+            if (courier.onShift() && until == null) {
+                return new ShiftStart.Started(courier);
             }
             Courier started = courier.onShift() ? courier : courier.startShift(clock.instant());
             Courier withShiftEnd = until == null ? started : started.until(until);
             couriers.save(withShiftEnd);
-            return withShiftEnd;
+            return new ShiftStart.Started(withShiftEnd);
         });
     }
 }

@@ -111,6 +111,27 @@ public class Invitations {
                 """).query(Boolean.class).single();
     }
 
+    /// Revokes the open links that the new one replaces: those for the same role and party, or, without a party, for
+    /// the
+    /// same role and label. Serialises its callers until the transaction ends.
+    void revokeReplacedBy(Invitation invitation) {
+        String party = Objects.toString(invitation.party(), null);
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))")
+                .param("key", "invitation " + Objects.requireNonNullElse(party, invitation.role()))
+                .query((_, _) -> true)
+                .single();
+        jdbc.sql("""
+                UPDATE invitation SET revoked_at = :now
+                WHERE role = :role AND (party = :party OR (party IS NULL AND :party::text IS NULL AND label = :label))
+                  AND accepted_by IS NULL AND revoked_at IS NULL AND expires_at > :now
+                """)
+                .param("now", Row.utc(invitation.createdAt()))
+                .param("role", invitation.role().claim())
+                .param("party", party)
+                .param("label", invitation.label())
+                .update();
+    }
+
     void add(Invitation invitation, boolean isFirstOperator, String createdBy) {
         jdbc.sql("""
                 INSERT INTO invitation

@@ -14,7 +14,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Creates an invitation, under the same rules as giving the role directly.
+/// Creates an invitation, under the same rules as giving the role directly. It ends the links that it replaces,
+/// because they may have been lost.
 @Component
 public class Invite {
 
@@ -66,6 +67,7 @@ public class Invite {
         if (isOperator && newInvitation.onlyIfFirstOperator() && !isFirstOperator) {
             return InviteRefusal.OPERATOR_EXISTS;
         }
+
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         var invitation = new Invitation(
                 ids.next(),
@@ -77,6 +79,7 @@ public class Invite {
                 null,
                 now,
                 now.plus(properties.invitationLife()));
+        invitations.revokeReplacedBy(invitation);
         invitations.add(invitation, isFirstOperator, inviter);
         return new Invited(invitation);
     }

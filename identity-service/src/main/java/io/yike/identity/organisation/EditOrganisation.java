@@ -1,5 +1,6 @@
 package io.yike.identity.organisation;
 
+import io.yike.contracts.event.OrganisationRestored;
 import io.yike.contracts.event.OrganisationRetired;
 import io.yike.identity.mandate.Mandates;
 import io.yike.identity.organisation.domain.Organisation;
@@ -22,7 +23,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Renames or retires an organisation, and sets the additional parties that its owner may grant. A platform gets an
+/// Renames, retires or restores an organisation, and sets the additional parties that its owner may grant. A platform
+/// gets an
 /// `own` mandate for each resident among these parties.
 @Component
 public class EditOrganisation {
@@ -30,6 +32,7 @@ public class EditOrganisation {
     private final Organisations organisations;
     private final Mandates mandates;
     private final EndedTokens endedTokens;
+    private final RetiredAccess retiredAccess;
     private final JdbcClient jdbc;
     private final Outbox outbox;
     private final Ids ids;
@@ -39,6 +42,7 @@ public class EditOrganisation {
             Organisations organisations,
             Mandates mandates,
             EndedTokens endedTokens,
+            RetiredAccess retiredAccess,
             JdbcClient jdbc,
             Outbox outbox,
             Ids ids,
@@ -46,6 +50,7 @@ public class EditOrganisation {
         this.organisations = organisations;
         this.mandates = mandates;
         this.endedTokens = endedTokens;
+        this.retiredAccess = retiredAccess;
         this.jdbc = jdbc;
         this.outbox = outbox;
         this.ids = ids;
@@ -89,10 +94,15 @@ public class EditOrganisation {
         residentsOnlyIn(organisation, edited).forEach(resident -> mandates.endOwn(organisation.id(), resident));
         organisation.kinds().stream().filter(kind -> !edited.is(kind)).forEach(kind -> revokeKind(edited, kind));
         if (retires) {
-            revokeAllAccess(edited, now);
+            retiredAccess.take(edited, now);
             var event = new OrganisationRetired(ids.next(), edited.id(), now);
             outbox.append(new OutgoingEvent(
                     OrganisationRetired.TYPE, event.retirementId().toString(), 1, event));
+        } else if (organisation.isRetired() && !edited.isRetired()) {
+            retiredAccess.giveBack(edited);
+            var event = new OrganisationRestored(ids.next(), edited.id(), now);
+            outbox.append(new OutgoingEvent(
+                    OrganisationRestored.TYPE, event.restorationId().toString(), 1, event));
         }
         return Optional.of(edited);
     }
@@ -123,30 +133,6 @@ public class EditOrganisation {
                 .param("role", kind.owner().claim())
                 .query(Row.to(row -> row.text("subject_id")))
                 .set()
-                .forEach(endedTokens::revoke);
-    }
-
-    /// Disables the organisation's clients and users, deletes all memberships for its parties, and revokes the tokens
-    /// of these subjects.
-    private void revokeAllAccess(Organisation organisation, Instant now) {
-        jdbc.sql("""
-                WITH own AS (SELECT id FROM subject WHERE organisation_id = :id),
-                clients AS (
-                    UPDATE client SET disabled = true, version = version + 1
-                    WHERE NOT disabled AND id IN (SELECT id FROM own) RETURNING id),
-                users AS (
-                    UPDATE user_account SET disabled = true, disabled_at = :now, version = version + 1
-                    WHERE NOT disabled AND id IN (SELECT id FROM own) RETURNING id),
-                others AS (DELETE FROM membership WHERE party IN (:parties) RETURNING subject_id)
-                SELECT id FROM clients UNION SELECT id FROM users UNION SELECT subject_id FROM others
-                """)
-                .param("id", organisation.id())
-                .param("now", Row.utc(now))
-                .param(
-                        "parties",
-                        organisation.ownParties().stream().map(Party::toString).toList())
-                .query(Row.to(row -> row.text("id")))
-                .list()
                 .forEach(endedTokens::revoke);
     }
 

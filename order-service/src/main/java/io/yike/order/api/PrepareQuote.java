@@ -5,7 +5,7 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.kit.security.Caller;
-import io.yike.order.SandboxSettings;
+import io.yike.order.payees.PlatformPaymentTerms;
 import io.yike.order.programmes.ProgrammeRequests;
 import io.yike.order.programmes.domain.ProgrammeRequest;
 import io.yike.order.quoting.BasketProblems;
@@ -35,7 +35,7 @@ class PrepareQuote {
     private final ProgrammeRequests programmes;
     private final RoundRequests rounds;
     private final ResolveBarcodes barcodes;
-    private final SandboxSettings sandbox;
+    private final PlatformPaymentTerms platforms;
 
     PrepareQuote(
             CheckBasket checkBasket,
@@ -44,14 +44,14 @@ class PrepareQuote {
             ProgrammeRequests programmes,
             RoundRequests rounds,
             ResolveBarcodes barcodes,
-            SandboxSettings sandbox) {
+            PlatformPaymentTerms platforms) {
         this.checkBasket = checkBasket;
         this.buyers = buyers;
         this.quoteBasket = quoteBasket;
         this.programmes = programmes;
         this.rounds = rounds;
         this.barcodes = barcodes;
-        this.sandbox = sandbox;
+        this.platforms = platforms;
     }
 
     /// Makes the remote calls now, but defers any refusal to the returned supplier, so that a retried request gets its
@@ -79,7 +79,7 @@ class PrepareQuote {
                     ? limited.paidInAdvance()
                     : limited;
             boolean test = Boolean.TRUE.equals(request.getTest());
-            if (test && !sandbox.mayTest(buyer.platformId())) {
+            if (test && !platforms.allowsTestOrders(buyer.platformId())) {
                 throw Wire.refused("sandbox_not_possible", "This cannot be a test order", "test");
             }
             ProgrammeRequest programme = programmes.of(

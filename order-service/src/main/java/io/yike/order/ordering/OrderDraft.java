@@ -12,6 +12,7 @@ import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.Substitution;
 import io.yike.payments.Money;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An order that is not placed yet. Its basket has passed the basket rules.
@@ -67,12 +68,12 @@ public record OrderDraft(
 
     /// Returns why the draft cannot be the requested test order, or null. Locker cells and take-backs cannot be
     /// simulated.
-    @Nullable PlacingRefusal testRefusal(boolean mayTest) {
+    @Nullable PlacingRefusal testRefusal(BooleanSupplier mayTest) {
         TestRun run = agreement.testRun();
         if (run == null) {
             return null;
         }
-        if (!mayTest) {
+        if (!mayTest.getAsBoolean()) {
             return new PlacingRefusal(Rule.SANDBOX_NOT_POSSIBLE, "sandbox");
         }
         if (toLocker) {

@@ -9,6 +9,7 @@ import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.Quote;
 import io.yike.order.quoting.domain.QuotedStore;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -22,6 +23,10 @@ class PayeeRules {
     PayeeRules(PlatformPaymentTerms platforms, DirectPayments directPayments) {
         this.platforms = platforms;
         this.directPayments = directPayments;
+    }
+
+    boolean mayTest(@Nullable UUID platformId) {
+        return platforms.allowsTestOrders(platformId);
     }
 
     /// Returns the only store that may fulfil an order that was not refused, or null if any store may.

@@ -120,7 +120,7 @@ public class PlaceOrder {
         PlacingRefusal refusal = draft.refusal();
         if (refusal == null) {
             options.forEach(option -> option.check(draft));
-            refusal = draft.testRefusal(sandbox.mayTest(platformId));
+            refusal = draft.testRefusal(() -> payeeRules.mayTest(platformId));
         }
         if (refusal == null) {
             refusal = quoteRefusal(draft, quote, now);

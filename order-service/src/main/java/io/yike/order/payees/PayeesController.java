@@ -39,14 +39,15 @@ class PayeesController implements PayeesApi {
     @Override
     public ResponseEntity<PlatformPaymentTermsJson> getPlatformPaymentTerms(UUID platformId) {
         requireReader(Role.PLATFORM, platformId);
-        return ResponseEntity.ok(new PlatformPaymentTermsJson(platforms.allowsPaidAlready(platformId)));
+        return ResponseEntity.ok(new PlatformPaymentTermsJson(platforms.allowsPaidAlready(platformId))
+                .testOrders(platforms.allowsTestOrders(platformId)));
     }
 
     @Override
     public ResponseEntity<PlatformPaymentTermsJson> setPlatformPaymentTerms(
             UUID platformId, PlatformPaymentTermsJson request) {
-        platforms.save(platformId, request.getPaidAlready(), operator(), clock.instant());
-        return ResponseEntity.ok(request);
+        platforms.save(platformId, request.getPaidAlready(), request.getTestOrders(), operator(), clock.instant());
+        return getPlatformPaymentTerms(platformId);
     }
 
     @Override

@@ -138,12 +138,13 @@ public class RoundRequests {
         };
     }
 
+    /// A round's own place gets no point, because the round's point defaults to the store's.
     private static PickupPlace placeOf(RoundTerms terms) {
         String place = terms.place();
         return place == null
                 ? PickupPlace.first(
                         terms.storeId(), terms.storeName(), terms.secondNames().storeName(), terms.point())
-                : PickupPlace.first(null, place, terms.secondNames().place(), terms.point());
+                : PickupPlace.first(null, place, terms.secondNames().place(), null);
     }
 
     private void requirePlace(Round locked, OrderDraft draft, Instant now) {

@@ -132,6 +132,11 @@ class AccountViews {
                 Parties.isFleet(account) ? accounts.days(Parties.payroll(account), range) : Map.of();
         Map<String, OrderLabels.Label> orders = orderLabels.of(page.map(AccountLine::reference));
         Map<String, MoneyJson> vouchers = account.startsWith("store:") ? voucherAmounts(orders, range) : Map.of();
+        Map<String, String> couriers = new HashMap<>();
+        if (Parties.isFleet(account)) {
+            accounts.subAccountsIn(account, page.map(AccountLine::reference))
+                    .forEach((reference, courier) -> couriers.put(reference, Parties.owner(courier)));
+        }
         return new AccountStatementJson(
                         Parties.owner(account),
                         range.from(),
@@ -147,6 +152,7 @@ class AccountViews {
                                 .toList(),
                         page.map(line -> labelled(
                                 line(account, line, payrollLines.get(line.reference()))
+                                        .courier(couriers.get(line.reference()))
                                         .voucherAmount(vouchers.get(line.reference()))
                                         .adjustmentReasons(
                                                 period.adjustmentReasons().get(line.reference()))

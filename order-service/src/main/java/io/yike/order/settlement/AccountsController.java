@@ -262,6 +262,7 @@ class AccountsController implements AccountsApi {
                         Wire.money(transfer.amount()),
                         transfer.day(),
                         WireValues.time(transfer.recordedAt()))
+                .settlesWith(Parties.fleetOf(transfer.party()))
                 .reference(transfer.reference())
                 .inCash(transfer.inCash() ? Boolean.TRUE : null)
                 .reversedAt(reversal == null ? null : WireValues.time(reversal.at()))

@@ -82,7 +82,7 @@ final class SecondDay {
         storePage.locator("dialog button.big").click();
         PlaywrightAssertions.assertThat(storePage.locator(".bags tbody small")).hasText("Ready");
 
-        String code = resident.open(order).sees("Pick up at Garden gate").code();
+        String code = resident.open(order).sees("show it at Garden gate").code();
         clerk.follow("Orders").fill("Collection code", code).page().keyboard().press("Enter");
         clerk.press("Confirm hand-over");
         assertShowsWithoutDemoValues(resident, "Collected").sees("€1.20");

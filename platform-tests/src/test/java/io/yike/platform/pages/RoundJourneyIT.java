@@ -53,7 +53,7 @@ class RoundJourneyIT {
         storePage.locator("dialog button.big").click();
         assertThat(storePage.locator(".bags tbody small")).hasText(new String[] {"Ready", "Ready"});
 
-        assertThat(resident.locator("main")).containsText("Pick up at South gate");
+        assertThat(resident.locator("main")).containsText("show it at South gate");
         assertThat(visitor.locator(".digits")).isVisible();
         String code = resident.locator(".digits").innerText().replace(" ", "");
         storePage.locator(".tabs a").first().click();

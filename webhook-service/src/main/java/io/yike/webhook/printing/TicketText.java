@@ -78,6 +78,9 @@ final class TicketText {
                 ? time(order.at("/window/start")) + " - " + time(order.at("/window/end"))
                 : time(read.offer().path("promiseAt"));
         paper.line(text(read.isPickup() ? "pickup" : "delivery", due));
+        if (order.has("pickupPlace") && !order.path("pickupPlace").has("storeId")) {
+            paper.large(inLanguage(order.path("pickupPlace"), "name", "secondName"));
+        }
         paper.line(inLanguage(order, "storeName", "storeSecondName"));
         paper.line(text("placed", time(order.path("placedAt"))));
         if (details.recipient().has("note")) {

@@ -211,6 +211,10 @@ class CouriersController implements CouriersApi {
             throw stale();
         }
         FixedFields.requireUnchanged(toJson(before), "fleetId");
+        if (before.retired() && !Boolean.TRUE.equals(profile.getRetired())) {
+            // A retired courier keeps their login, and must not undo the decision.
+            currentCaller.get().require(Role.FLEET, Role.OPERATOR);
+        }
         Courier edited = before.edited(
                 Stripped.text(profile.getName(), "name"),
                 phone(profile.getPhone(), before.phone()),
@@ -250,12 +254,12 @@ class CouriersController implements CouriersApi {
         if (end != null && !end.isAfter(clock.instant())) {
             throw new ProblemException(Problem.malformed("until", "out_of_range", "must be in the future"));
         }
-        Courier courier =
-                startShift.start(access.requireAccessTo(courierId), end).orElseThrow(Access::notFound);
-        if (courier.retired()) {
-            throw new ProblemException(Problem.conflict("courier_retired", "The courier is retired"));
-        }
-        return ResponseEntity.ok(toJson(courier));
+        return switch (startShift.start(access.requireAccessTo(courierId), end).orElseThrow(Access::notFound)) {
+            case StartShift.ShiftStart.Started(var courier) -> ResponseEntity.ok(toJson(courier));
+            case StartShift.ShiftStart.Retired _ ->
+                throw new ProblemException(
+                        Problem.conflict("courier_retired", "The courier or their fleet is retired"));
+        };
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param parties the parties that its owner may grant besides its own: those that an operator added and those that it
 ///     registered
 /// @param version incremented by each edit
-/// @param retiredAt since then, no client or user can act for it
+/// @param retiredAt null unless it is retired
 public record Organisation(
         UUID id,
         OrganisationKind kind,

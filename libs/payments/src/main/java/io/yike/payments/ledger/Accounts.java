@@ -195,6 +195,24 @@ public final class Accounts {
                 .toList();
     }
 
+    /// Returns, by reference, the sub-account of the party that the latest of its journals names. Sub-accounts are
+    /// named
+    /// `PARTY/NAME`.
+    public Map<String, String> subAccountsIn(String party, List<String> references) {
+        return jdbc
+                .sql("""
+                select distinct on (reference) reference, party from ledger_journal join ledger_entry on journal_id = id
+                where reference = any(:references) and starts_with(party, :prefix)
+                order by reference, posted_at desc
+                """)
+                .param("references", references.toArray(String[]::new))
+                .param("prefix", party + "/")
+                .query(Row.to(row -> Map.entry(row.text("reference"), row.text("party"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
     /// The totals of an account for each of these references.
     public Map<String, AccountTotals> totals(String party, DayRange range, Collection<String> references) {
         // `offset 0` makes the planner look up by reference and journal. A plan by party or day would read a

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Where the buyer collects an order.
 ///
 /// @param storeId null if a round is handed out elsewhere
-/// @param point null until the store has reserved the goods
+/// @param point null until the store has reserved the goods, and for a round's own place
 /// @param since when the store reserved them; null for the place that the order was placed with
 /// @param changedAt when the place last changed; null if it never has
 public record PickupPlace(

@@ -142,7 +142,7 @@ public final class ProfileWire {
         return hours;
     }
 
-    private static Opening opening(String opens, String closes, String field) {
+    public static Opening opening(String opens, String closes, String field) {
         int opensMinute = WireValues.minute(opens);
         if (opensMinute == Opening.MINUTES_PER_DAY) {
             throw new ProblemException(

@@ -4,20 +4,27 @@ import io.yike.contracts.store.api.ChainHoursApi;
 import io.yike.contracts.store.model.BranchHoursChangeJson;
 import io.yike.contracts.store.model.ChainHoursChangeJson;
 import io.yike.contracts.store.model.ChainHoursResultJson;
+import io.yike.contracts.store.model.DayChangeJson;
 import io.yike.contracts.store.model.HoursJson;
+import io.yike.contracts.store.model.OpeningJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
+import io.yike.kit.wire.WireValues;
 import io.yike.store.registering.RegisterStore;
 import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.registering.wire.ProfileWire;
 import io.yike.store.wire.Wire;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -70,7 +77,9 @@ class ChainHoursController implements ChainHoursApi {
                             comingOrders
                                     .affectedBy(change.apply(store.profile().hours()), store)
                                     .getItems())
-                    .reference(store.profile().reference()));
+                    .reference(store.profile().reference())
+                    .before(ProfileWire.hours(store.profile().hours()))
+                    .after(ProfileWire.hours(change.apply(store.profile().hours()))));
         }
         if (!Boolean.TRUE.equals(request.getTrial())) {
             Wire.requireConsent(
@@ -87,9 +96,10 @@ class ChainHoursController implements ChainHoursApi {
         OpeningHours stated = ProfileWire.parseHours(
                 new HoursJson(orEmpty(request.getWeekly())).exceptions(request.getExceptions()), "hours");
         List<LocalDate> regularDates = orEmpty(request.getRegularDates());
-        if (stated.weekly().isEmpty() && stated.exceptions().isEmpty() && regularDates.isEmpty()) {
+        List<DayChangeJson> days = orEmpty(request.getDays());
+        if (stated.weekly().isEmpty() && days.isEmpty() && stated.exceptions().isEmpty() && regularDates.isEmpty()) {
             throw new ProblemException(
-                    Problem.malformed("weekly", "required", "Set weekly, exceptions or regularDates"));
+                    Problem.malformed("weekly", "required", "Set weekly, days, exceptions or regularDates"));
         }
         return before -> {
             NavigableMap<LocalDate, List<Opening>> exceptions = new TreeMap<>(before.exceptions());
@@ -98,9 +108,43 @@ class ChainHoursController implements ChainHoursApi {
             while (exceptions.size() > MAX_EXCEPTIONS) {
                 exceptions.pollFirstEntry();
             }
-            return new OpeningHours(
-                    stated.weekly().isEmpty() ? before.weekly() : stated.weekly(), exceptions, before.holidays());
+            Map<DayOfWeek, List<Opening>> weekly =
+                    new HashMap<>(stated.weekly().isEmpty() ? before.weekly() : stated.weekly());
+            for (DayChangeJson change : days) {
+                DayOfWeek day = DayOfWeek.valueOf(change.getDay().name());
+                weekly.put(day, changed(weekly.getOrDefault(day, List.of()), change));
+            }
+            weekly.values().removeIf(List::isEmpty);
+            return new OpeningHours(weekly, exceptions, before.holidays());
         };
+    }
+
+    /// Returns one store's periods of a weekday after the change.
+    private static List<Opening> changed(List<Opening> before, DayChangeJson change) {
+        String opens = change.getOpens();
+        String closes = change.getCloses();
+        List<OpeningJson> openings = orEmpty(change.getOpenings());
+        if (opens == null && closes == null) {
+            return openings.stream()
+                    .map(each -> ProfileWire.opening(each.getOpens(), each.getCloses(), "days"))
+                    .toList();
+        }
+        if (!openings.isEmpty()) {
+            throw new ProblemException(
+                    Problem.malformed("days", "malformed", "Set either openings, or opens and closes"));
+        }
+        List<Opening> periods = new ArrayList<>(before);
+        periods.sort(Comparator.comparingInt(Opening::opensMinute));
+        if (opens != null && !periods.isEmpty()) {
+            periods.set(
+                    0,
+                    ProfileWire.opening(
+                            opens, WireValues.clock(periods.getFirst().closesMinute()), "days"));
+        }
+        if (closes != null && !periods.isEmpty()) {
+            periods.add(new Opening(periods.removeLast().opensMinute(), WireValues.minute(closes)));
+        }
+        return periods;
     }
 
     /// A machine has no staff, so it keeps its hours unless the request names it.

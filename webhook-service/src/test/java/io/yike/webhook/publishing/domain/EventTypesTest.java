@@ -65,7 +65,7 @@ class EventTypesTest {
                 || type.equals("store.offer_extended.v1")
                 || type.equals("store.pickup_held.v1")
                 || type.equals("store.owner_left.v1")
-                || type.equals("organisation.retired.v1")
+                || type.startsWith("organisation.")
                 || type.equals("store.bag_restocked.v1")
                 || type.startsWith("resident.")
                 || type.startsWith("photo.")
