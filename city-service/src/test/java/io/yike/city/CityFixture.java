@@ -94,7 +94,7 @@ record CityFixture(ApiClient api, EventSender sender, MutableClock clock) {
     }
 
     static Map<String, Object> takeUp() {
-        return Map.of("step", "take_up", "owner", "Trade office", "dueOn", "2027-03-31");
+        return Map.of("step", "take_up", "owner", "Trade office", "dueOn", "2099-03-31");
     }
 
     UUID wish(UUID residentId, String category, double metresNorth) {

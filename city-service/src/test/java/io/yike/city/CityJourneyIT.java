@@ -66,7 +66,7 @@ class CityJourneyIT extends CityTestBase {
         ApiResponse taken = city.operator()
                 .post(
                         "/v1/projects/" + project + "/steps",
-                        Map.of("step", "take_up", "owner", "Office", "dueOn", "2027-03-31", "spaceId", kiosk));
+                        Map.of("step", "take_up", "owner", "Office", "dueOn", "2099-03-31", "spaceId", kiosk));
         assertThat(taken.text("/state")).isEqualTo("project");
 
         UUID store = UUID.randomUUID();

@@ -8,6 +8,8 @@ import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.Tokens;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +166,27 @@ class RefusalsIT extends CityTestBase {
                 withoutId.post("/v1/outlets/" + outlet + "/sightings", Map.of("seen", "open")))) {
             assertThat(answer.code()).as(answer.body()).isEqualTo("resident_required");
         }
+    }
+
+    @Test
+    void aProjectIsCorrectedOrWithdrawnOnlyWhileItRuns() {
+        ApiClient operator = city.operator();
+        String steps = "/v1/projects/" + city.need("repair", 0) + "/steps";
+        LocalDate soon = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(30);
+        Map<String, Object> correction = Map.of("step", "correct", "owner", "Trade office", "dueOn", soon.plusDays(1));
+
+        assertThat(operator.post(steps, correction).code()).isEqualTo("step_not_possible");
+        assertThat(operator.post(steps, Map.of("step", "take_up", "owner", "Ofice", "dueOn", soon.minusYears(1)))
+                        .status())
+                .isEqualTo(400);
+        operator.post(steps, Map.of("step", "take_up", "owner", "Ofice", "dueOn", soon));
+        ApiResponse corrected = operator.post(steps, correction);
+        ApiResponse withdrawn = operator.post(steps, Map.of("step", "withdraw", "reason", "No premises"));
+
+        assertThat(List.of(corrected.text("/state"), corrected.text("/owner"), corrected.text("/dueOn")))
+                .containsExactly("project", "Trade office", soon.plusDays(1).toString());
+        assertThat(withdrawn.text("/state")).isEqualTo("answered");
+        assertThat(operator.post(steps, correction).code()).isEqualTo("step_not_possible");
     }
 
     @Test

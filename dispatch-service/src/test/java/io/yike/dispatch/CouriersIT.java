@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -112,6 +114,56 @@ class CouriersIT extends Journey {
         assertThat(town.fleet().get("/v1/couriers").json().path("items")).isEmpty();
         assertThat(town.fleet().get("/v1/couriers?retired=true").json().path("items"))
                 .hasSize(1);
+
+        Map<String, Object> returns = Map.of("name", "Zhang Wei", "capacity", 3, "retired", false);
+        assertThat(town.courier(courierId)
+                        .withHeader("If-Match", left.header("ETag"))
+                        .put(path, returns)
+                        .status())
+                .isEqualTo(403);
+        assertThat(editing(path).put(path, returns).status()).isEqualTo(200);
+        assertThat(town.courier(courierId).post(path + "/shift/start").status()).isEqualTo(200);
+    }
+
+    @Test
+    void aRetiredFleetsCouriersGoOffShiftOnceTheyHaveDelivered() {
+        UUID busy = town.onShift();
+        UUID deliveryId = town.accepted();
+        town.pickedUp(deliveryId, busy);
+        UUID idle = town.onShift();
+        Predicate<UUID> isOnShift = id ->
+                town.operator().get("/v1/couriers/" + id).json().path("onShift").asBoolean();
+        String start = "/v1/couriers/" + idle + "/shift/start";
+        UUID id = UUID.randomUUID();
+
+        town.sender.send(
+                "/identity-service",
+                "organisation.retired.v1",
+                id,
+                1,
+                Map.of("retirementId", id, "organisationId", town.fleetId, "retiredAt", town.clock.instant()));
+        Awaitility.await()
+                .until(() -> !isOnShift.test(idle)
+                        && town.operator().get("/v1/couriers/" + busy).json().has("shiftEndsAt"));
+        assertThat(town.courier(idle).post(start).code()).isEqualTo("courier_retired");
+        assertThat(town.step(
+                                busy,
+                                deliveryId,
+                                "hand-over",
+                                Map.of("proof", "recipient_code", "recipientCode", town.recipientCode(deliveryId)))
+                        .text("/state"))
+                .isEqualTo("delivered");
+        town.clock.advance(Duration.ofSeconds(31));
+        Awaitility.await().until(() -> !isOnShift.test(busy));
+
+        UUID next = UUID.randomUUID();
+        town.sender.send(
+                "/identity-service",
+                "organisation.restored.v1",
+                next,
+                1,
+                Map.of("restorationId", next, "organisationId", town.fleetId, "restoredAt", town.clock.instant()));
+        Awaitility.await().until(() -> town.courier(idle).post(start).status() == 200);
     }
 
     @Test

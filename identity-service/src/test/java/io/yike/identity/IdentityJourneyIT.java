@@ -231,7 +231,7 @@ class IdentityJourneyIT {
     }
 
     @Test
-    void revokesAllAccessOfARetiredOrganisation() {
+    void revokesAllAccessOfARetiredOrganisation() throws ParseException {
         Organisation platform = identity.organisation("platform");
         Client orders = identity.platformClient(platform);
         String path = "/v1/organisations/" + platform.id();
@@ -257,6 +257,8 @@ class IdentityJourneyIT {
                         .put(path, Map.of("name", "Back", "parties", List.of(), "retired", false))
                         .body())
                 .doesNotContain("retiredAt");
+        assertThat(oauth.clientCredentials(orders.id(), orders.secret()).claim("parties"))
+                .isEqualTo(List.of(platform.party()));
     }
 
     @Test

@@ -17,10 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -84,6 +88,77 @@ class InvitationsIT {
                         .delete("/v1/invitations/" + invitation.text("/invitationId"))
                         .code())
                 .isEqualTo("invitation_used");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"courier", "store", "crew", "plant"})
+    void aNewLinkEndsTheOldOne(String role) {
+        Map<String, Object> grant = Map.of("role", role, "party", IdentityFixtures.someParty(role));
+        String lost = page(invite(grant));
+        String anothers = page(invite(Map.of("role", role, "party", IdentityFixtures.someParty(role))));
+        String replacement = page(invite(grant));
+
+        assertThat(accept(browser(), lost, someName())).isEqualTo(410);
+        assertThat(accept(browser(), replacement, someName())).isEqualTo(307);
+        assertThat(accept(browser(), anothers, someName())).isEqualTo(307);
+    }
+
+    @Test
+    void aLinkWithoutAPartyEndsOnlyThoseWithItsLabel() {
+        Map<String, Object> ana = Map.of("role", "agent", "label", someName());
+        String lost = page(invite(ana));
+        String unnamed = page(invite(Map.of("role", "agent")));
+        page(invite(Map.of("role", "agent")));
+        page(invite(ana));
+
+        assertThat(browser().page(lost).statusCode()).isEqualTo(410);
+        assertThat(browser().page(unnamed).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aRetiredFleetsCourierHasADayToFinishAndRestoringBringsEveryLoginBack() throws ParseException {
+        IdentityFixtures identity = new IdentityFixtures(api);
+        IdentityFixtures.Organisation fleet = identity.organisation("fleet");
+        String courier = IdentityFixtures.someParty("courier");
+        Consumer<Boolean> setRetired = isRetired -> {
+            String path = "/v1/organisations/" + fleet.id();
+            operator()
+                    .withHeader("If-Match", operator().get(path).header("ETag"))
+                    .put(path, Map.of("name", "Swift", "parties", List.of(courier), "retired", isRetired));
+        };
+        setRetired.accept(false);
+        String rider = someName();
+        String manager = someName();
+        String outsider = someName();
+        accept(
+                browser(),
+                page(identity.owner(fleet).post("/v1/invitations", Map.of("role", "courier", "party", courier))),
+                rider);
+        accept(
+                browser(),
+                page(identity.owner(fleet).post("/v1/invitations", Map.of("role", "fleet", "party", fleet.party()))),
+                manager);
+        accept(browser(), page(invite(Map.of("role", "fleet", "party", fleet.party()))), outsider);
+        Predicate<String> isDisabled = name -> jdbc.sql("SELECT disabled FROM user_account WHERE username = ?")
+                .param(name)
+                .query(Boolean.class)
+                .single();
+
+        setRetired.accept(true);
+        assertThat(token(rider).claim("parties")).isEqualTo(List.of(courier));
+        assertThat(isDisabled).accepts(manager).rejects(outsider);
+        assertThat(operator()
+                        .get("/v1/memberships?party=" + fleet.party())
+                        .json()
+                        .path("items"))
+                .isEmpty();
+        clock.advance(Duration.ofHours(25));
+        Awaitility.await().until(() -> isDisabled.test(rider));
+
+        setRetired.accept(false);
+        assertThat(token(rider).claim("parties")).isEqualTo(List.of(courier));
+        assertThat(token(manager).claim("parties")).isEqualTo(List.of(fleet.party()));
+        assertThat(token(outsider).claim("parties")).isEqualTo(List.of(fleet.party()));
     }
 
     @Test

@@ -66,6 +66,7 @@ class AccountsIT extends MoneyJourney {
                 .json();
         assertThat(statement.at("/lines/0/amounts/delivery_fee").asLong()).isEqualTo(400);
         assertThat(fen(statement, "lines/0/courierPay")).isEqualTo(300);
+        assertThat(statement.at("/lines/0/courier").asString()).isEqualTo(courierParty);
         assertThat(fen(statement, "totals/courierPay")).isEqualTo(300);
         assertThat(fleet.get("/v1/accounts/" + fleetParty + "/statement-export" + thisWeek())
                         .body()
@@ -84,6 +85,7 @@ class AccountsIT extends MoneyJourney {
         assertThat(transfer(fleet, fleetParty, "cash_hand_in", 2900, "R-1").status())
                 .isEqualTo(404);
         assertThat(account(courierParty)).isEqualTo(fleetParty + " 300 0 300");
+        assertThat(fleet.get("/v1/transfers").text("/items/0/settlesWith")).isEqualTo(fleetParty);
         assertThat(account(fleetParty)).isEqualTo("city -2500 2900 400");
         assertThat(fleet.get("/v1/transfers").json().findValuesAsString("party"))
                 .containsExactly(courierParty);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /// A chain's page with 800 branches, and the lists of branches and couriers with their invitation links.
 class BranchesPageTest extends PageTest {
@@ -263,6 +264,27 @@ class BranchesPageTest extends PageTest {
 
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertThat(saved).containsExactly("s0");
+    }
+
+    @Test
+    void sendsOnlyTheTimeThatChangedAndShowsEachBranchsBeforeAndAfter() {
+        String week =
+                "{'weekly': [{'day': 'monday', 'opens': '07:00', 'closes': '23:00'}, {'day': 'sunday', 'opens': '%s', 'closes': '%s'}]}";
+        api.stub("GET /v1/stores/s0", "{'id': 's0', 'hours': %s}".formatted(week.formatted("07:00", "23:00")));
+        api.stub(
+                "POST /v1/chains/7/hours-changes",
+                "{'stores': [{'storeId': 's1', 'name': 'Lantern 1', 'affectedOrders': [], 'before': %s, 'after': %s}]}"
+                        .formatted(week.formatted("09:00", "22:00"), week.formatted("09:00", "21:00")));
+        Page page = open("/store/?view=hours", 1280, "en-GB");
+
+        page.locator("main input[type=time]").last().fill("21:00");
+        page.locator("main button.go").click();
+
+        assertThat(page.locator("dialog li small")).hasText("Sun: 09:00–22:00 → 09:00–21:00");
+        screenshot(page, "branches-hours-preview");
+        JsonNode sent = api.received("POST /v1/chains/7/hours-changes");
+        assertThat(sent.path("weekly")).isEmpty();
+        assertThat(sent.path("days")).isEqualTo(json("[{'day': 'sunday', 'closes': '21:00'}]"));
     }
 
     @ParameterizedTest

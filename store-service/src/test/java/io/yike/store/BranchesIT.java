@@ -234,6 +234,38 @@ class BranchesIT {
     }
 
     @Test
+    void aNewClosingTimeOnOneDayLeavesEachBranchItsOwnWeek() {
+        UUID always = branch("1");
+        UUID weekdays = branch("2");
+        String hours = path + "/hours-changes";
+        chain.post(
+                hours,
+                Map.of(
+                        "weekly",
+                        StoreFixtures.everyDay("07:00", "23:00"),
+                        "days",
+                        List.of(Map.of("day", "sunday")),
+                        "storeIds",
+                        List.of(weekdays)));
+
+        JsonNode result = chain.post(hours, Map.of("days", List.of(Map.of("day", "sunday", "closes", "21:00"))))
+                .json();
+
+        assertThat(result.path("stores").findValuesAsString("storeId")).containsExactly(always.toString());
+        assertThat(result.at("/stores/0/before/weekly/6/closes").asString()).isEqualTo("24:00");
+        JsonNode week = chain.get("/v1/stores/" + always).json().at("/hours/weekly");
+        assertThat(week).isEqualTo(result.at("/stores/0/after/weekly"));
+        assertThat(week.findValuesAsString("opens")).hasSize(7).containsOnly("00:00");
+        assertThat(week.findValuesAsString("closes")).containsOnlyOnce("21:00").endsWith("24:00", "21:00");
+        assertThat(chain.get("/v1/stores/" + weekdays)
+                        .json()
+                        .at("/hours/weekly")
+                        .findValuesAsString("closes"))
+                .hasSize(6)
+                .containsOnly("23:00");
+    }
+
+    @Test
     void refusesHoursThatSayNothingOverlapOrNameAnotherStore() {
         branch("1");
         String hours = path + "/hours-changes";

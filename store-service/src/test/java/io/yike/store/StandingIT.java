@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -107,6 +109,50 @@ class StandingIT {
                 assertThat(city.routing(later).path("storeId").asString("")).isEqualTo(other.toString()));
         assertThat(city.stockOf(store, "milk")).isEqualTo("9/1/0");
         assertThat(city.pos(store).post(offer + "/ready", Map.of()).status()).isEqualTo(200);
+    }
+
+    @Test
+    void restoringAChainReinstatesOnlyTheBranchesThatItsRetirementSuspended() {
+        UUID chain = UUID.randomUUID();
+        List<String> branches = Stream.of("Open", "Closed", "Mice", "Mice later")
+                .map(name -> "/v1/stores/" + city.store(name, 0, profile -> profile.put("chainId", chain)))
+                .toList();
+        Supplier<List<String>> states = () -> branches.stream()
+                .map(branch -> city.operator().get(branch + "/availability").json())
+                .map(each -> each.path("standing").asString("active") + " "
+                        + each.path("state").asString())
+                .toList();
+        Map<String, String> mice = Map.of("standing", "suspended", "reason", "Mice");
+        city.operator().put(branches.get(1) + "/availability", Map.of("state", "closed"));
+        city.operator().put(branches.get(2) + "/standing", Map.of("standing", "suspended"));
+        Instant at = clock.instant();
+
+        retire(chain, at);
+        await().untilAsserted(() -> assertThat(states.get()).containsOnly("suspended closed"));
+        city.operator().put(branches.get(3) + "/standing", mice);
+        UUID id = UUID.randomUUID();
+        events.send(
+                "/identity-service",
+                "organisation.restored.v1",
+                id,
+                1,
+                Map.of("restorationId", id, "organisationId", chain, "restoredAt", at.plusSeconds(2)));
+
+        await().untilAsserted(() -> assertThat(states.get())
+                .containsExactly("active open", "active closed", "suspended closed", "suspended closed"));
+        retire(chain, at.plusSeconds(1));
+        await().during(Duration.ofSeconds(1))
+                .until(() -> states.get().getFirst().equals("active open"));
+    }
+
+    private void retire(UUID chain, Instant at) {
+        UUID id = UUID.randomUUID();
+        events.send(
+                "/identity-service",
+                "organisation.retired.v1",
+                id,
+                1,
+                Map.of("retirementId", id, "organisationId", chain, "retiredAt", at));
     }
 
     @Test
