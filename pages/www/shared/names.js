@@ -32,7 +32,7 @@ export function inLanguage(first, second) {
   return language === city.languages[0] ? first : second;
 }
 
-/** @param {{name: string, secondName?: string}} item */
+/** @param {{name?: string, secondName?: string}} item */
 export const nameOf = ({ name, secondName }) => inLanguage(name, secondName && localizeSize(secondName));
 
 /**

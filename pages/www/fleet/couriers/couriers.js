@@ -14,10 +14,11 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').Courier} Courier */
 
 /** @type {() => import('../../shared/polling.js').Polled<Courier[]>} */
-const couriers = polled(
-  async () => (await Promise.all([fetchAll('/v1/couriers'), fetchAll('/v1/couriers?retired=true')])).flat(),
-  60,
-);
+const couriers = polled(async () => {
+  const [active, retired] = await Promise.all([fetchAll('/v1/couriers'), fetchAll('/v1/couriers?retired=true')]);
+  // A courier who was retired meanwhile is in both lists.
+  return [...new Map([...active, ...retired].map(each => [each.courierId, each])).values()];
+}, 60);
 
 /**
  * Reads the courier afresh, with a function that saves a change to exactly that version.

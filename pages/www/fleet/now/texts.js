@@ -1,5 +1,5 @@
 /// The texts of the fleet's Now tab.
-import { loadTexts } from '../shared/i18n.js';
+import { loadTexts } from '../../shared/i18n.js';
 
 /** @type {typeof import('./zh.js').default} */
 export const texts = await loadTexts(new URL('en.js', import.meta.url));

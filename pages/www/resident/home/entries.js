@@ -137,10 +137,8 @@ export function orderEntry(order) {
   return {
     path: `/resident/order/?id=${order.orderId}`,
     picture: itemPicture(order.lines[0] ?? {}),
-    title: stageText(order),
-    detail: [etaText(order), pickupPlaceName(order), `${shortNumber(order)} ${goodsSummary(order)}`.trim()]
-      .filter(Boolean)
-      .join(' · '),
+    title: [stageText(order), pickupPlaceName(order)].filter(Boolean).join(' · '),
+    detail: [etaText(order), `${shortNumber(order)} ${goodsSummary(order)}`.trim()].filter(Boolean).join(' · '),
     alert: action ? { text: etaText(order), action } : undefined,
     minutes: minutesLeft(order),
     isRunning: !order.window || minutesLeft(order) !== undefined,

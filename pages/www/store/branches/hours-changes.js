@@ -22,6 +22,7 @@ const periodsOf = ({ weekly }, day) =>
  * @param {Day} day
  * @param {Opening[]} before
  * @param {Opening[]} after
+ * @returns {{day: Day, openings?: Opening[], opens?: string, closes?: string}[]}
  */
 function dayChange(day, before, after) {
   const [old = [], edited = []] = [before, after].map(periods => periods.flatMap(each => [each.opens, each.closes]));

@@ -40,7 +40,7 @@ class FleetPageTest extends PageTest {
         api.lists(
                 "/v1/incidents",
                 "{'incidentId': 'i1', 'deliveryId': 'd9', 'courierId': 'c9', 'reason': 'courier_silent'}");
-        api.stub("GET /v1/sellers/s1", "{'id': 's1', 'name': 'Lantern'}");
+        api.stub("GET /v1/sellers/s1", "{'storeId': 's1', 'name': 'Lantern'}");
     }
 
     @ParameterizedTest
