@@ -4,8 +4,6 @@
 export default {
   trouble: 'Incidents and late deliveries',
   noTrouble: 'No incidents, and no delivery is late.',
-  order: 'Order',
-  problem: 'Problem',
   courier: 'Courier',
   late: minutes => `${minutes} min late`,
   promisedFor: time => `Promised for ${time}`,

@@ -5,7 +5,7 @@ import { formatTime } from '../../shared/i18n.js';
 import { fetchAll } from '../../shared/lists.js';
 import { nameOf } from '../../shared/names.js';
 import { cachedResource, polled } from '../../shared/polling.js';
-import { html, icon, nothing } from '../../shared/render.js';
+import { html, icon, nothing, repeat } from '../../shared/render.js';
 import { actionsColumn, dataTable, noValue, stateChip } from '../../shared/table/table.js';
 import { texts } from './texts.js';
 
@@ -90,11 +90,22 @@ function endShiftButton({ courierId, name }) {
   return html`<button @click=${ask}>${texts.endShift}</button>`;
 }
 
+/** @param {Trouble} trouble */
+const troubleRow = ({ delivery, courier, incident }) =>
+  html`<li>
+    <span class="grow"
+      ><b>${courier?.name} · ${storeAndNumber(delivery)}</b
+      ><small>${progress(delivery)} · ${texts.promisedFor(formatTime(delivery.promiseAt))}</small></span
+    >
+    ${stateChip(incident ? texts.incidents[incident.reason] : texts.late(minutesLate(delivery)), 'hot')}
+    <div class="row wrap">${callButton(courier)}${takeOffButton(delivery, courier)}</div>
+  </li>`;
+
 /**
  * Lists the deliveries with an incident, and then the late ones, the latest first.
  * @param {Work} work
  */
-function troubleTable({ couriers, deliveries, incidents }) {
+function troubleList({ couriers, deliveries, incidents }) {
   /** @type {Trouble[]} */
   const rows = deliveries
     .map(delivery => ({
@@ -105,29 +116,12 @@ function troubleTable({ couriers, deliveries, incidents }) {
     .filter(({ delivery, incident }) => incident || minutesLate(delivery) > 0)
     .sort((a, b) => Number(!a.incident) - Number(!b.incident) || minutesLate(b.delivery) - minutesLate(a.delivery));
   if (!rows.length) return html`<p class="card soft">${texts.noTrouble}</p>`;
-  return dataTable({
-    label: texts.trouble,
-    title: texts.trouble,
-    isPlain: true,
-    rows,
-    key: ({ delivery }) => delivery.deliveryId,
-    columns: [
-      {
-        label: texts.order,
-        cell: ({ delivery }) => html`${storeAndNumber(delivery)}<small class="line">${progress(delivery)}</small>`,
-      },
-      {
-        label: texts.problem,
-        cell: ({ delivery, incident }) =>
-          html`${stateChip(incident ? texts.incidents[incident.reason] : texts.late(minutesLate(delivery)), 'hot')}<small
-              class="line"
-              >${texts.promisedFor(formatTime(delivery.promiseAt))}</small
-            >`,
-      },
-      { label: texts.courier, cell: ({ courier }) => courier?.name ?? noValue },
-      actionsColumn(({ delivery, courier }) => html`${callButton(courier)}${takeOffButton(delivery, courier)}`),
-    ],
-  });
+  return html`<section class="card">
+    <h2>${texts.trouble}</h2>
+    <ul class="list tasks">
+      ${repeat(rows, ({ delivery }) => delivery.deliveryId, troubleRow)}
+    </ul>
+  </section>`;
 }
 
 /** @param {Courier} courier */
@@ -150,7 +144,7 @@ export function nowPage() {
         </div>`,
     );
   return html`<main>
-    ${source.value ? troubleTable(source.value) : nothing}
+    ${source.value ? troubleList(source.value) : nothing}
     ${dataTable({
       label: texts.onShift,
       title: texts.onShift,
@@ -167,6 +161,7 @@ export function nowPage() {
       empty: { icon: 'scooter', text: texts.nobodyOnShift },
       columns: [
         { label: texts.courier, name: 'name', sortBy: courier => courier.name, cell: courier => courier.name },
+        { label: texts.call, isLabelHidden: true, cell: callButton },
         {
           label: texts.since,
           name: 'since',
@@ -175,9 +170,7 @@ export function nowPage() {
         },
         { label: texts.lastSeen, name: 'seen', sortBy: ({ position }) => position?.at ?? '', cell: lastSeen },
         { label: texts.deliveries, cell: courier => (deliveriesOf(courier).length ? carried(courier) : noValue) },
-        actionsColumn(
-          courier => html`${callButton(courier)}${deliveriesOf(courier).length ? nothing : endShiftButton(courier)}`,
-        ),
+        actionsColumn(courier => (deliveriesOf(courier).length ? nothing : endShiftButton(courier))),
       ],
     })}
   </main>`;

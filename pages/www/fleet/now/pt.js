@@ -6,8 +6,6 @@ export const isComplete = true;
 export default {
   trouble: 'Incidentes e entregas atrasadas',
   noTrouble: 'Sem incidentes nem entregas atrasadas.',
-  order: 'Encomenda',
-  problem: 'Problema',
   courier: 'Estafeta',
   late: minutes => `${minutes} min de atraso`,
   promisedFor: time => `Prevista para ${time}`,

@@ -3,8 +3,6 @@
 export default {
   trouble: '异常和超时配送',
   noTrouble: '没有异常，也没有超时的配送。',
-  order: '订单',
-  problem: '问题',
   courier: '骑手',
   late: (/** @type {number} */ minutes) => `超时 ${minutes} 分钟`,
   promisedFor: (/** @type {string} */ time) => `承诺 ${time} 送达`,

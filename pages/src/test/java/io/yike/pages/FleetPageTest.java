@@ -48,7 +48,7 @@ class FleetPageTest extends PageTest {
     void findsTheLateDeliveryAndTakesItOffItsCourier(String locale, int width) {
         api.stub("POST /v1/deliveries/d177/withdraw", "{'deliveryId': 'd177', 'state': 'pending'}");
         Page page = browsers.open(platform.uri() + "/fleet/", width, locale);
-        Locator troubles = page.locator("table").first().locator("tbody tr");
+        Locator troubles = page.locator(".tasks li");
 
         assertThat(troubles).containsText(new String[] {"Rider 9", "Lantern #177"});
         assertThat(troubles).hasCount(2);
