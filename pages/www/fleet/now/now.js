@@ -6,8 +6,11 @@ import { fetchAll } from '../../shared/lists.js';
 import { nameOf } from '../../shared/names.js';
 import { cachedResource, polled } from '../../shared/polling.js';
 import { html, icon, nothing, repeat } from '../../shared/render.js';
+import { loadStyles } from '../../shared/styles.js';
 import { actionsColumn, dataTable, noValue, stateChip } from '../../shared/table/table.js';
 import { texts } from './texts.js';
+
+await loadStyles(new URL('../../shared/statement/statement.css', import.meta.url));
 
 /** @typedef {import('../../types.js').Courier} Courier */
 /** @typedef {import('../../types.js').Delivery} Delivery */

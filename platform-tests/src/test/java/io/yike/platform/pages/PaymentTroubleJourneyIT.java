@@ -61,7 +61,7 @@ class PaymentTroubleJourneyIT {
         });
         OneOrderIT.fillBasket(phone);
         button(phone, "Payment method").click();
-        phone.locator("dialog").getByText("Pay online").click();
+        phone.locator("dialog").getByText("Demo card").click();
         button(phone, "Place order").click();
         ShoppingJourneyIT.placedOrder(phone);
         return phone;
