@@ -27,11 +27,11 @@ class FleetPageTest extends PageTest {
                 "/v1/couriers",
                 IntStream.range(0, 200)
                         .mapToObj(each -> """
-                {'courierId': 'c%d', 'name': 'Rider %1$d', 'phone': '+86138000%1$05d', 'capacity': 3, 'onShift': true,
-                 'shiftStartedAt': '%s', 'position': {'at': '%s'}}""".formatted(each, now.minusSeconds(7200), now))
+                {'courierId': 'c%s', 'name': 'Rider %1$s', 'phone': '+86138%2$s', 'capacity': 3, 'onShift': true,
+                 'shiftStartedAt': '%3$s', 'position': {'at': '%4$s'}}""".formatted(each, 10_000_000 + each, now.minusSeconds(7200), now))
                         .toArray(String[]::new));
         String delivery =
-                "{'deliveryId': 'd%d', 'courierId': 'c%1$d', 'storeId': 's1', 'number': %1$d, 'state': '%s', 'promiseAt': '%s'}";
+                "{'deliveryId': 'd%s', 'courierId': 'c%1$s', 'storeId': 's1', 'number': %1$s, 'state': '%s', 'promiseAt': '%s'}";
         api.lists(
                 "/v1/deliveries",
                 delivery.formatted(1, "assigned", now.plusSeconds(900)),
@@ -53,7 +53,7 @@ class FleetPageTest extends PageTest {
         assertThat(troubles).containsText(new String[] {"Rider 9", "Lantern #177"});
         assertThat(troubles).hasCount(2);
         assertThat(troubles.first().locator("button")).hasCount(0);
-        assertThat(troubles.last().locator("a")).hasAttribute("href", "tel:+8613800000177");
+        assertThat(troubles.last().locator("a")).hasAttribute("href", "tel:+8613810000177");
         screenshot(page, "fleet-now-" + locale);
         troubles.last().locator("button").click();
         page.locator("dialog select").selectOption("vehicle_broken");
