@@ -147,7 +147,7 @@ paths:
       tags: [Couriers]
       operationId: listCouriers
       summary: List couriers
-      description: Newest first. An operator sees all couriers, a fleet sees its own, and a courier sees only their own record.
+      description: Newest first. An operator sees all couriers, a fleet sees its own, and a courier sees only their own record. Another service sees all, without phone numbers and positions.
       parameters:
         - name: fleetId
           in: query

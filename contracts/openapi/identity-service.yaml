@@ -1042,7 +1042,7 @@ paths:
       tags: [Memberships]
       operationId: listMemberships
       summary: List memberships, newest first
-      description: An operator sees all, an owner those of its organisation's clients and users.
+      description: An operator sees all, an owner those of its organisation's clients and users. A fleet also sees all those for its couriers.
       parameters:
         - name: subjectId
           in: query
@@ -1130,7 +1130,7 @@ paths:
       operationId: listInvitations
       summary: List invitations, newest first
       description: >-
-        An operator sees all invitations, an owner those of its organisations. Invitations are deleted 30 days after they expire.
+        An operator sees all invitations, an owner those of its organisations. A fleet also sees all those for its couriers. Invitations are deleted 30 days after they expire.
       parameters:
         - {name: party, in: query, description: Only invitations for this party., schema: {$ref: '#/components/schemas/Party'}}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}

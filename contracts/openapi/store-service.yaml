@@ -3807,13 +3807,13 @@ components:
         trial: {type: boolean, description: 'Dry run: changes nothing. Default: false.'}
     DayChange:
       type: object
-      description: A change to one weekday. Give `opens`, `closes` or both to move these times, or neither to replace the day with `openings`.
+      description: A change to one weekday. Give `opens`, `closes` or both to move these times, or neither to replace the day with `openings`. A period that a moved time leaves empty is dropped.
       additionalProperties: false
       required: [day]
       properties:
         day: {$ref: '#/components/schemas/Day'}
         opens: {$ref: '#/components/schemas/ClockTime', description: "The new start of the day's first period. A store that is closed on that day stays closed."}
-        closes: {$ref: '#/components/schemas/ClockTime', description: "The new end of the day's last period. A store that is closed on that day stays closed."}
+        closes: {$ref: '#/components/schemas/ClockTime', description: "The new end of the day's last period. Up to 06:00, it is on the next day. A store that is closed on that day stays closed."}
         openings: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Opening'}, description: "The day's new periods. Default, or if empty: closed."}
     ChainHoursResult:
       type: object

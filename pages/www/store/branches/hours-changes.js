@@ -27,7 +27,10 @@ const periodsOf = ({ weekly }, day) =>
 function dayChange(day, before, after) {
   const [old = [], edited = []] = [before, after].map(periods => periods.flatMap(each => [each.opens, each.closes]));
   if (isSame(old, edited)) return [];
-  if (old.length !== edited.length || !isSame(old.slice(1, -1), edited.slice(1, -1))) return [{ day, openings: after }];
+  // The service takes a closing time after 06:00 for the same day.
+  const endsNextDay = after.some(({ opens, closes }) => closes > '06:00' && closes <= opens);
+  if (endsNextDay || old.length !== edited.length || !isSame(old.slice(1, -1), edited.slice(1, -1)))
+    return [{ day, openings: after }];
   /** @param {number} at */
   const moved = at => (old.at(at) === edited.at(at) ? undefined : edited.at(at));
   return [{ day, opens: moved(0), closes: moved(-1) }];

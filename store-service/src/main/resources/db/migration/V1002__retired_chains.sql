@@ -1,9 +1,14 @@
--- The branches that were suspended because their chain was retired. Both lists are empty once it is restored.
 CREATE TABLE retired_chain (
     chain_id   uuid        PRIMARY KEY,
     -- The time of the latest retirement or restoration, because their events can arrive in any order.
-    changed_at timestamptz NOT NULL,
-    suspended  uuid[]      NOT NULL DEFAULT '{}',
-    -- Those of them that had closed until further notice.
-    closed     uuid[]      NOT NULL DEFAULT '{}'
+    changed_at timestamptz NOT NULL
+);
+
+-- A branch that is suspended because its chain was retired, and its availability before that.
+CREATE TABLE retired_branch (
+    chain_id uuid NOT NULL REFERENCES retired_chain,
+    store_id uuid NOT NULL REFERENCES store (id) ON DELETE CASCADE,
+    state    text NOT NULL,
+    until    timestamptz,
+    PRIMARY KEY (chain_id, store_id)
 );

@@ -104,6 +104,30 @@ class InvitationsIT {
     }
 
     @Test
+    void onlyItsFleetSeesAndEndsTheLoginsAndLinksThatAnOperatorGaveACourier() {
+        IdentityFixtures identity = new IdentityFixtures(api);
+        IdentityFixtures.Organisation fleet = identity.organisation("fleet");
+        ApiClient own = identity.owner(fleet);
+        ApiClient other = identity.owner(identity.organisation("fleet"));
+        Map<String, Object> grant = Map.of("role", "courier", "party", SimulatedServices.courierOf(fleet.id()));
+        accept(browser(), page(invite(grant)), someName());
+        ApiResponse link = invite(grant);
+        String login = "/v1/memberships/" + own.get("/v1/memberships").text("/items/0/id");
+        String invitation = "/v1/invitations/" + link.text("/invitationId");
+
+        assertThat(own.get("/v1/invitations").json().findValuesAsString("state"))
+                .containsExactlyInAnyOrder("open", "accepted");
+        assertThat(other.get("/v1/memberships").json().path("items")).isEmpty();
+        assertThat(other.get("/v1/invitations").json().path("items")).isEmpty();
+        assertThat(List.of(
+                        other.delete(login).status(), other.delete(invitation).status()))
+                .containsOnly(404);
+        assertThat(List.of(own.delete(login).status(), own.delete(invitation).status()))
+                .containsOnly(204);
+        assertThat(browser().page(page(link)).statusCode()).isEqualTo(410);
+    }
+
+    @Test
     void aLinkWithoutAPartyEndsOnlyThoseWithItsLabel() {
         Map<String, Object> ana = Map.of("role", "agent", "label", someName());
         String lost = page(invite(ana));

@@ -96,6 +96,9 @@ public final class SimulatedServices implements ApplicationContextInitializer<Co
     static String courierOf(String fleetId) {
         UUID id = UUID.randomUUID();
         BODIES_BY_PATH.put("/v1/couriers/" + id, "{\"courierId\":\"%s\",\"fleetId\":\"%s\"}".formatted(id, fleetId));
+        BODIES_BY_PATH.put(
+                "/v1/couriers?fleetId=" + fleetId + "&retired=false&limit=200",
+                "{\"items\":[{\"courierId\":\"%s\"}]}".formatted(id));
         return "courier:" + id;
     }
 
@@ -143,7 +146,7 @@ public final class SimulatedServices implements ApplicationContextInitializer<Co
                     register(exchange);
                     return;
                 }
-                String body = BODIES_BY_PATH.get(exchange.getRequestURI().getPath());
+                String body = BODIES_BY_PATH.get(exchange.getRequestURI().toString());
                 respond(exchange, body == null ? 404 : 200, body == null ? "{}" : body);
             });
             server.start();

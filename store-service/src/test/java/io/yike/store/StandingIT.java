@@ -114,7 +114,7 @@ class StandingIT {
     @Test
     void restoringAChainReinstatesOnlyTheBranchesThatItsRetirementSuspended() {
         UUID chain = UUID.randomUUID();
-        List<String> branches = Stream.of("Open", "Closed", "Mice", "Mice later")
+        List<String> branches = Stream.of("Open", "Busy", "Mice", "Mice later")
                 .map(name -> "/v1/stores/" + city.store(name, 0, profile -> profile.put("chainId", chain)))
                 .toList();
         Supplier<List<String>> states = () -> branches.stream()
@@ -123,7 +123,7 @@ class StandingIT {
                         + each.path("state").asString())
                 .toList();
         Map<String, String> mice = Map.of("standing", "suspended", "reason", "Mice");
-        city.operator().put(branches.get(1) + "/availability", Map.of("state", "closed"));
+        city.operator().put(branches.get(1) + "/availability", Map.of("state", "busy"));
         city.operator().put(branches.get(2) + "/standing", Map.of("standing", "suspended"));
         Instant at = clock.instant();
 
@@ -139,7 +139,7 @@ class StandingIT {
                 Map.of("restorationId", id, "organisationId", chain, "restoredAt", at.plusSeconds(2)));
 
         await().untilAsserted(() -> assertThat(states.get())
-                .containsExactly("active open", "active closed", "suspended closed", "suspended closed"));
+                .containsExactly("active open", "active busy", "suspended closed", "suspended closed"));
         retire(chain, at.plusSeconds(1));
         await().during(Duration.ofSeconds(1))
                 .until(() -> states.get().getFirst().equals("active open"));

@@ -1,6 +1,7 @@
 package io.yike.dispatch.offering;
 
 import io.yike.dispatch.couriers.Couriers;
+import io.yike.dispatch.couriers.domain.Courier;
 import io.yike.kit.deadline.DeadlineHandler;
 import io.yike.kit.deadline.Deadlines;
 import io.yike.kit.jdbc.Row;
@@ -53,7 +54,12 @@ public class RetireFleet implements DeadlineHandler {
     @Override
     public void on(String id, Instant now) {
         UUID courierId = UUID.fromString(id);
-        if (couriers.isOfRetiredFleet(courierId)
+        // A shift that the retirement cut short still ends if the fleet has been restored meanwhile.
+        boolean isCutShort = couriers.find(courierId)
+                .map(Courier::shiftEndsAt)
+                .filter(end -> !end.isAfter(now))
+                .isPresent();
+        if ((isCutShort || couriers.isOfRetiredFleet(courierId))
                 && endShift.end(courierId) instanceof EndShift.ShiftEnd.DeliveryUnderWay) {
             couriers.save(couriers.findLocked(courierId).orElseThrow().until(now));
             deadlines.set(KIND, id, now.plus(LOOK_AGAIN_AFTER));

@@ -40,7 +40,8 @@ public class Invitations {
                         WHERE m.role = 'operator' AND NOT u.disabled))
                     OR EXISTS (SELECT FROM user_account WHERE id = i.created_by AND disabled)
                     OR EXISTS (SELECT FROM client WHERE id = i.created_by AND disabled)
-                    OR EXISTS (SELECT FROM organisation WHERE id = i.organisation_id AND retired_at IS NOT NULL)
+                    OR EXISTS (SELECT FROM organisation WHERE retired_at IS NOT NULL
+                               AND (id = i.organisation_id OR id::text = split_part(i.party, ':', 2)))
                     OR EXISTS (SELECT FROM subject s WHERE s.id = i.created_by AND NOT EXISTS (
                         SELECT FROM membership m LEFT JOIN organisation o ON o.id = i.organisation_id
                         WHERE m.subject_id = s.id
@@ -111,9 +112,8 @@ public class Invitations {
                 """).query(Boolean.class).single();
     }
 
-    /// Revokes the open links that the new one replaces: those for the same role and party, or, without a party, for
-    /// the
-    /// same role and label. Serialises its callers until the transaction ends.
+    /// Revokes the open links for the same role and party, or, without a party, for the same role and label.
+    /// Serialises its callers until the transaction ends.
     void revokeReplacedBy(Invitation invitation) {
         String party = Objects.toString(invitation.party(), null);
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))")
@@ -195,10 +195,16 @@ public class Invitations {
     /// Returns a page of invitations, newest first.
     ///
     /// @param visibleOrganisationIds restricts the result to these organisations; null for all
+    /// @param visibleParties their invitations are included too
     public List<Invitation> list(
-            @Nullable List<UUID> visibleOrganisationIds, @Nullable String party, @Nullable Cursor after, int limit) {
+            @Nullable List<UUID> visibleOrganisationIds,
+            List<String> visibleParties,
+            @Nullable String party,
+            @Nullable Cursor after,
+            int limit) {
         return jdbc.sql(SELECT + """
-                WHERE (CAST(:within AS uuid[]) IS NULL OR i.organisation_id = ANY (CAST(:within AS uuid[])))
+                WHERE (CAST(:within AS uuid[]) IS NULL OR i.organisation_id = ANY (CAST(:within AS uuid[]))
+                       OR i.party = ANY (:visibleParties))
                   AND (CAST(:party AS text) IS NULL OR i.party = :party)
                   AND (CAST(:at AS timestamptz) IS NULL
                        OR (i.created_at, i.id) < (CAST(:at AS timestamptz), CAST(:id AS uuid)))
@@ -210,6 +216,7 @@ public class Invitations {
                         visibleOrganisationIds == null
                                 ? null
                                 : new SqlArrayValue("uuid", (Object[]) visibleOrganisationIds.toArray(UUID[]::new)))
+                .param("visibleParties", visibleParties.toArray(String[]::new))
                 .param("party", party)
                 .param("at", after == null ? null : Row.utc(after.at()))
                 .param("id", after == null ? null : after.id())

@@ -142,15 +142,18 @@ public class Memberships {
     /// Returns a page, newest first.
     ///
     /// @param visibleOrganisationIds restricts the result to subjects of these organisations; null for all
+    /// @param visibleParties their memberships are included too
     /// @param limit the maximum number of rows
     public List<Membership> list(
             @Nullable Collection<UUID> visibleOrganisationIds,
+            List<String> visibleParties,
             @Nullable String subjectId,
             @Nullable Party party,
             @Nullable Cursor after,
             int limit) {
         return jdbc.sql(SELECT_MEMBERSHIPS + """
-                WHERE (CAST(:within AS uuid[]) IS NULL OR s.organisation_id = ANY (CAST(:within AS uuid[])))
+                WHERE (CAST(:within AS uuid[]) IS NULL OR s.organisation_id = ANY (CAST(:within AS uuid[]))
+                       OR m.party = ANY (:visibleParties))
                   AND (CAST(:subject AS text) IS NULL OR m.subject_id = :subject)
                   AND (CAST(:party AS text) IS NULL OR m.party = :party)
                   AND (CAST(:at AS timestamptz) IS NULL
@@ -163,6 +166,7 @@ public class Memberships {
                         visibleOrganisationIds == null
                                 ? null
                                 : new SqlArrayValue("uuid", (Object[]) visibleOrganisationIds.toArray(UUID[]::new)))
+                .param("visibleParties", visibleParties.toArray(String[]::new))
                 .param("subject", subjectId)
                 .param("party", text(party))
                 .param("at", after == null ? null : after.at().atOffset(ZoneOffset.UTC))

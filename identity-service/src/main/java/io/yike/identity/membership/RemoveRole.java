@@ -39,7 +39,8 @@ public class RemoveRole {
     public RemovalResult remove(Authority authority, UUID membershipId) {
         Optional<Membership> found = memberships
                 .find(membershipId)
-                .filter(membership -> authority.mayAccess(membership.subject().organisationId()));
+                .filter(membership -> authority.mayAccess(membership.subject().organisationId())
+                        || registeredParties.isOwnCourier(authority, membership.party()));
         if (found.isEmpty()) {
             return RemovalRefusal.UNKNOWN;
         }

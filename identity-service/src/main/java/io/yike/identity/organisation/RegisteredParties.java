@@ -5,10 +5,12 @@ import io.yike.identity.organisation.domain.Authority;
 import io.yike.identity.organisation.domain.Organisation;
 import io.yike.identity.organisation.domain.OrganisationKind;
 import io.yike.identity.organisation.domain.Party;
+import io.yike.identity.organisation.domain.Role;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Finds the parties that an organisation registered: a chain's stores, a fleet's couriers and a platform's residents.
@@ -34,6 +36,25 @@ public class RegisteredParties {
                         .toList());
             case Authority.Operator _, Authority.None _ -> authority;
         };
+    }
+
+    /// Returns the couriers of the caller's fleets. A fleet sees and ends their logins and links, whoever created them.
+    /// It calls another service, so do not call it in a transaction.
+    public List<String> couriersOf(Authority authority) {
+        return authority instanceof Authority.Owner(List<Organisation> organisations)
+                ? organisations.stream()
+                        .filter(organisation -> organisation.is(OrganisationKind.FLEET))
+                        .flatMap(fleet -> owners.couriersOf(fleet.id()).stream())
+                        .map(Party::toString)
+                        .toList()
+                : List.of();
+    }
+
+    /// Whether the party is a courier of one of the caller's fleets.
+    public boolean isOwnCourier(Authority authority, @Nullable Party party) {
+        return party != null
+                && party.kind().equals("courier")
+                && extend(authority, List.of(party)).mayGrant(Role.COURIER, party);
     }
 
     private Set<Party> partiesRegisteredBy(Organisation organisation, Collection<Party> parties) {

@@ -48,7 +48,7 @@ class RetiredAccess implements DeadlineHandler {
         deadlines.set(KIND, organisation.id().toString(), now.plus(TIME_TO_FINISH));
     }
 
-    /// Enables the logins and restores the memberships that [#take] removed.
+    /// Enables the logins and restores the memberships that [#take] removed. Tokens without them are revoked.
     void giveBack(Organisation organisation) {
         jdbc.sql("""
                 WITH logins AS (DELETE FROM retired_login WHERE organisation_id = :id RETURNING *),
@@ -62,10 +62,13 @@ class RetiredAccess implements DeadlineHandler {
                 INSERT INTO membership (id, subject_id, role, party, created_at)
                 SELECT id, subject_id, role, party, created_at FROM taken WHERE party IN (:parties)
                 ON CONFLICT DO NOTHING
+                RETURNING subject_id
                 """)
                 .param("id", organisation.id())
                 .param("parties", ownParties(organisation))
-                .update();
+                .query(Row.to(row -> row.text("subject_id")))
+                .set()
+                .forEach(endedTokens::revoke);
         deadlines.clear(KIND, organisation.id().toString());
     }
 

@@ -65,7 +65,7 @@ final class FreeCrews {
                 .min(Comparator.comparingDouble(
                         taker -> places.get(vehicles.get(taker).start()).metresTo(place)))
                 .ifPresent(taker -> List.of(planned, urgent).forEach(lists -> {
-                    lists.get(giver).remove(job);
+                    lists.get(giver).removeIf(job::equals);
                     lists.get(taker).add(job);
                 }));
     }

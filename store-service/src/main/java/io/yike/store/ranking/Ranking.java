@@ -13,6 +13,7 @@ import io.yike.travel.TravelTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -453,7 +454,7 @@ public final class Ranking {
         for (List<TravelTime> travelTime : travelTimes.table(starts, List.of(request.destination()), request.mode())) {
             times.add(travelTime.getFirst());
         }
-        return times;
+        return Collections.unmodifiableList(times);
     }
 
     private StraightLineEstimate evaluate(RankingRequest request, IndexedStore indexedStore) {

@@ -1,11 +1,14 @@
 package io.yike.store.registering;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.wire.WireValues;
 import io.yike.store.registering.domain.Availability;
 import io.yike.store.registering.domain.Standing;
 import io.yike.store.registering.domain.Store;
+import java.sql.Types;
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -34,42 +37,44 @@ public class RetiredChains {
             if (branch.isActive()) {
                 Availability before = branch.availability();
                 jdbc.sql("""
-                        UPDATE retired_chain SET suspended = suspended || :store,
-                            closed = CASE WHEN :wasClosed THEN closed || :store ELSE closed END
-                        WHERE chain_id = :chain""")
-                        .param("store", branch.id())
-                        .param("wasClosed", before.state() != Availability.State.OPEN && before.until() == null)
+                        INSERT INTO retired_branch (chain_id, store_id, state, until) VALUES (:chain, :store, :state, :until)
+                        ON CONFLICT (chain_id, store_id) DO UPDATE SET state = EXCLUDED.state, until = EXCLUDED.until""")
                         .param("chain", chainId)
+                        .param("store", branch.id())
+                        .param("state", WireValues.wireValue(before.state()))
+                        .param("until", WireValues.timeOrNull(before.until()), Types.TIMESTAMP_WITH_TIMEZONE)
                         .update();
                 availability.changeStanding(branch.id(), Standing.SUSPENDED, null);
             }
         }
     }
 
-    /// Reinstates the branches that [#retire] suspended, except those about which an operator has decided since.
+    /// Puts the branches back as they were, except those about which an operator has decided since.
     public void restore(UUID chainId, Instant at) {
         if (!recordChange(chainId, at)) {
             return;
         }
-        record Suspended(UUID storeId, boolean wasClosed) {}
+        record Suspended(
+                UUID storeId,
+                Availability.State state,
+                @Nullable Instant until) {}
         var branches = jdbc.sql("""
-                SELECT id, id = ANY (closed) AS was_closed FROM retired_chain JOIN store USING (chain_id)
-                WHERE chain_id = :chain AND id = ANY (suspended) ORDER BY id""")
+                WITH taken AS (DELETE FROM retired_branch WHERE chain_id = :chain RETURNING *)
+                SELECT taken.* FROM taken JOIN store ON store.id = store_id AND store.chain_id = :chain ORDER BY store_id""")
                 .param("chain", chainId)
-                .query(Row.to(row -> new Suspended(row.uuid("id"), row.flag("was_closed"))))
+                .query(Row.to(row -> new Suspended(
+                        row.uuid("store_id"),
+                        WireValues.constant(Availability.State.class, row.text("state")),
+                        row.findInstant("until").orElse(null))))
                 .list();
         for (Suspended branch : branches) {
             Availability current = stores.lock(branch.storeId()).orElseThrow().availability();
             if (current.standing() == Standing.SUSPENDED && current.standingReason() == null) {
                 availability.changeStanding(branch.storeId(), Standing.ACTIVE, null);
-                if (branch.wasClosed()) {
-                    availability.change(branch.storeId(), Availability.State.CLOSED, null);
-                }
+                // A pause whose end has passed is over, and its deadline stores that.
+                availability.change(branch.storeId(), branch.state(), branch.until());
             }
         }
-        jdbc.sql("UPDATE retired_chain SET suspended = '{}', closed = '{}' WHERE chain_id = :chain")
-                .param("chain", chainId)
-                .update();
     }
 
     /// Locks the chain's row. Returns false if a later change is already known.

@@ -166,9 +166,10 @@ class CouriersController implements CouriersApi {
             @Nullable String cursor,
             @Nullable Integer limit) {
         Caller caller = currentCaller.get();
-        caller.require(Role.COURIER, Role.FLEET, Role.OPERATOR);
+        caller.require(Role.COURIER, Role.FLEET, Role.OPERATOR, Role.SERVICE);
+        boolean isService = caller.has(Role.SERVICE);
         Filter filter = new Filter(
-                caller.has(Role.OPERATOR) ? null : Access.ids(caller, Role.COURIER),
+                caller.has(Role.OPERATOR) || isService ? null : Access.ids(caller, Role.COURIER),
                 Access.ids(caller, Role.FLEET),
                 fleetId,
                 onShift,
@@ -181,7 +182,9 @@ class CouriersController implements CouriersApi {
         Map<UUID, Position> fresh = positions.of(ids);
         Map<UUID, Integer> taken = couriers.takenSlots(ids);
         return ResponseEntity.ok(new CourierPageJson(page.items().stream()
-                        .map(courier -> toJson(courier, fresh.get(courier.id()), taken.getOrDefault(courier.id(), 0)))
+                        .map(courier -> isService
+                                ? serviceView(courier, taken)
+                                : toJson(courier, fresh.get(courier.id()), taken.getOrDefault(courier.id(), 0)))
                         .toList())
                 .nextCursor(page.nextCursor()));
     }
@@ -189,8 +192,9 @@ class CouriersController implements CouriersApi {
     @Override
     public ResponseEntity<CourierJson> getCourier(UUID courierId) {
         if (currentCaller.get().has(Role.SERVICE)) {
-            return ResponseEntity.ok(
-                    couriers.find(courierId).map(this::serviceView).orElseThrow(Access::notFound));
+            return ResponseEntity.ok(couriers.find(courierId)
+                    .map(courier -> serviceView(courier, couriers.takenSlots(List.of(courierId))))
+                    .orElseThrow(Access::notFound));
         }
         // An operator also reads placeholders, because a delivery or an incident may name one.
         UUID id = currentCaller.get().has(Role.OPERATOR) ? courierId : access.requireAccessTo(courierId);
@@ -199,9 +203,8 @@ class CouriersController implements CouriersApi {
     }
 
     /// The view for other services, which need only the courier's fleet: it has no phone number or position.
-    private CourierJson serviceView(Courier courier) {
-        int taken = couriers.takenSlots(List.of(courier.id())).getOrDefault(courier.id(), 0);
-        return toJson(courier, null, taken).phone(null);
+    private CourierJson serviceView(Courier courier, Map<UUID, Integer> takenSlots) {
+        return toJson(courier, null, takenSlots.getOrDefault(courier.id(), 0)).phone(null);
     }
 
     @Override

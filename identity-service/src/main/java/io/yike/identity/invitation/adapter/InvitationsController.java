@@ -86,14 +86,16 @@ class InvitationsController implements InvitationsApi {
     @Override
     public ResponseEntity<InvitationPageJson> listInvitations(
             @Nullable String party, @Nullable String cursor, Integer limit) {
-        List<UUID> visibleOrganisationIds = switch (authorities.requireOperatorOrOwner()) {
+        Authority authority = authorities.requireOperatorOrOwner();
+        List<String> couriers = registeredParties.couriersOf(authority);
+        List<UUID> visibleOrganisationIds = switch (authority) {
             case Authority.Operator() -> null;
             case Authority.Owner owner -> owner.ids();
             case Authority.None() -> List.of();
         };
         var page = Page.of(
                 limit,
-                pageSize -> invitations.list(visibleOrganisationIds, party, Page.after(cursor), pageSize),
+                pageSize -> invitations.list(visibleOrganisationIds, couriers, party, Page.after(cursor), pageSize),
                 each -> new Cursor(each.createdAt(), each.id()));
         return ResponseEntity.ok(new InvitationPageJson()
                 .items(page.map(InvitationsController::wire))
@@ -105,7 +107,8 @@ class InvitationsController implements InvitationsApi {
         Authority authority = authorities.requireOperatorOrOwner();
         if (invitations
                 .find(invitationId)
-                .filter(found -> authority.mayAccess(found.organisationId()))
+                .filter(found -> authority.mayAccess(found.organisationId())
+                        || registeredParties.isOwnCourier(authority, found.party()))
                 .isEmpty()) {
             throw new ProblemException(Problem.notFound());
         }

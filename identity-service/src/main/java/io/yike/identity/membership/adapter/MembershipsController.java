@@ -79,7 +79,9 @@ class MembershipsController implements MembershipsApi {
     @Override
     public ResponseEntity<MembershipPageJson> listMemberships(
             @Nullable String subjectId, @Nullable String party, @Nullable String cursor, Integer limit) {
-        List<UUID> visibleOrganisationIds = switch (authorities.requireOperatorOrOwner()) {
+        Authority authority = authorities.requireOperatorOrOwner();
+        List<String> couriers = registeredParties.couriersOf(authority);
+        List<UUID> visibleOrganisationIds = switch (authority) {
             case Authority.Operator() -> null;
             case Authority.Owner owner -> owner.ids();
             case Authority.None() -> List.of();
@@ -88,6 +90,7 @@ class MembershipsController implements MembershipsApi {
                 limit,
                 pageSize -> memberships.list(
                         visibleOrganisationIds,
+                        couriers,
                         subjectId,
                         party == null ? null : Party.parse(party),
                         Page.after(cursor),

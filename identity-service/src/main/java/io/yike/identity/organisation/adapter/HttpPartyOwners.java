@@ -2,12 +2,15 @@ package io.yike.identity.organisation.adapter;
 
 import io.yike.contracts.dispatch.client.CouriersApi;
 import io.yike.contracts.dispatch.model.CourierJson;
+import io.yike.contracts.dispatch.model.CourierPageJson;
 import io.yike.contracts.store.client.StoresApi;
 import io.yike.contracts.store.model.StoreJson;
 import io.yike.identity.organisation.PartyOwners;
 import io.yike.identity.organisation.domain.Party;
 import io.yike.kit.http.ServiceClients;
 import io.yike.kit.problem.ServiceUnavailable;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -20,6 +23,8 @@ import org.springframework.web.client.HttpClientErrorException;
 /// unavailable, the request fails with 503.
 @Component
 class HttpPartyOwners implements PartyOwners {
+
+    private static final int PAGE_SIZE = 200;
 
     private final StoresApi stores;
     private final CouriersApi couriers;
@@ -38,6 +43,23 @@ class HttpPartyOwners implements PartyOwners {
                 fetch("dispatch-service", () -> couriers.getCourier(party.id())).map(CourierJson::getFleetId);
             default -> Optional.empty();
         };
+    }
+
+    @Override
+    public List<Party> couriersOf(UUID fleetId) {
+        List<Party> found = new ArrayList<>();
+        for (boolean retired : List.of(false, true)) {
+            String next = null;
+            do {
+                String cursor = next;
+                Optional<CourierPageJson> page = fetch(
+                        "dispatch-service", () -> couriers.listCouriers(fleetId, null, retired, cursor, PAGE_SIZE));
+                page.ifPresent(each ->
+                        each.getItems().forEach(courier -> found.add(new Party("courier", courier.getCourierId()))));
+                next = page.map(CourierPageJson::getNextCursor).orElse(null);
+            } while (next != null);
+        }
+        return found;
     }
 
     private static <T> Optional<T> fetch(String service, Supplier<ResponseEntity<T>> request) {

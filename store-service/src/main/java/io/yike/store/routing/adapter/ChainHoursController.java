@@ -17,11 +17,11 @@ import io.yike.store.registering.StoreAccess;
 import io.yike.store.registering.Stores;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.registering.wire.ProfileWire;
+import io.yike.store.routing.domain.DayPeriods;
 import io.yike.store.wire.Wire;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,18 +133,11 @@ class ChainHoursController implements ChainHoursApi {
             throw new ProblemException(
                     Problem.malformed("days", "malformed", "Set either openings, or opens and closes"));
         }
-        List<Opening> periods = new ArrayList<>(before);
-        periods.sort(Comparator.comparingInt(Opening::opensMinute));
-        if (opens != null && !periods.isEmpty()) {
-            periods.set(
-                    0,
-                    ProfileWire.opening(
-                            opens, WireValues.clock(periods.getFirst().closesMinute()), "days"));
-        }
-        if (closes != null && !periods.isEmpty()) {
-            periods.add(new Opening(periods.removeLast().opensMinute(), WireValues.minute(closes)));
-        }
-        return periods;
+        List<Opening> periods = opens == null
+                ? before
+                : DayPeriods.openingAt(
+                        before, ProfileWire.opening(opens, "24:00", "days").opensMinute());
+        return closes == null ? periods : DayPeriods.closingAt(periods, WireValues.minute(closes));
     }
 
     /// A machine has no staff, so it keeps its hours unless the request names it.
