@@ -7,7 +7,7 @@ dispatch-service:
     any: {operator: registers independent couriers or those of a fleet}
   listCouriers:
     own: {courier: is the courier, fleet: the courier belongs to the fleet}
-    any: {operator: manages the city's couriers}
+    any: {operator: manages the city's couriers, service: finds the logins that a fleet may see}
   getCourier:
     own: {courier: is the courier, fleet: the courier belongs to the fleet}
     any: {operator: manages the city's couriers, service: looks up the courier's fleet}

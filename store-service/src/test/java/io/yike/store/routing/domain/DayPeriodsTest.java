@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.time.Opening;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,11 +32,10 @@ class DayPeriodsTest {
     }
 
     private static List<Opening> periods(String hours) {
-        return Pattern.compile("(\\d+)-(\\d+)")
-                .matcher(hours)
-                .results()
-                .map(period ->
-                        new Opening(Integer.parseInt(period.group(1)) * 60, Integer.parseInt(period.group(2)) * 60))
+        return Stream.of(hours.split(" "))
+                .filter(period -> !period.isEmpty())
+                .map(period -> period.split("-", 2))
+                .map(ends -> new Opening(Integer.parseInt(ends[0]) * 60, Integer.parseInt(ends[1]) * 60))
                 .toList();
     }
 }
