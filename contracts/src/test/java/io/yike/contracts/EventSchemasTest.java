@@ -87,7 +87,7 @@ class EventSchemasTest {
                     case "round" -> "roundId";
                     case "refund" -> "refundId";
                     case "wish" -> "answerId";
-                    case "organisation" -> "retirementId";
+                    case "organisation" -> type.contains(".retired") ? "retirementId" : "restorationId";
                     case "store" ->
                         type.contains(".listed") ? "storeId" : type.contains(".owner_") ? "departureId" : "orderId";
                     case "recycling" ->

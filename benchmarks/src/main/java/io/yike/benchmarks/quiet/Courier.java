@@ -42,7 +42,7 @@ final class Courier implements Runnable {
     }
 
     static String summary(List<Courier> couriers) {
-        return "Couriers got %d offers and missed %d."
+        return "Couriers got %s offers and missed %s."
                 .formatted(
                         couriers.stream().mapToInt(each -> each.offers.get()).sum(),
                         couriers.stream().mapToInt(each -> each.missed.get()).sum());

@@ -8,6 +8,7 @@ import io.yike.travel.Mode;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -111,8 +112,11 @@ final class Resident {
             if (order.has("endedAt")) {
                 if (state.equals("completed") && !isPickup(order)) {
                     minutesLate = minuteOf(order.path("endedAt")) - promisedAt;
-                    day.note("the delivery of resident %d came %+.1f minutes after its promise"
-                            .formatted(number, minutesLate));
+                    day.note(String.format(
+                            Locale.ROOT,
+                            "the delivery of resident %d came %+.1f minutes after its promise",
+                            number,
+                            minutesLate));
                 }
                 return state.equals("completed")
                         ? end(Kind.COMPLETED, wayOf(order))
