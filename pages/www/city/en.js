@@ -161,7 +161,6 @@ export default {
   released: 'Approved',
   lookedAt: 'Reviewed',
   why: 'Reason',
-  storeWaits: 'A new store waits for confirmation',
   storeChange: 'A store changed its address or licence',
   look: 'Review',
   licence: 'Licences',

@@ -163,7 +163,6 @@ export default {
   released: 'Aprovada',
   lookedAt: 'Verificada',
   why: 'Motivo',
-  storeWaits: 'Loja nova à espera de confirmação',
   storeChange: 'Loja com nova morada ou licença',
   look: 'Analisar',
   licence: 'Licenças',

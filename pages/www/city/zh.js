@@ -147,7 +147,6 @@ export default {
   released: '已通过',
   lookedAt: '已审核',
   why: '原因',
-  storeWaits: '新门店等待确认',
   storeChange: '门店变更了地址或证照',
   look: '审核',
   licence: '证照',

@@ -161,7 +161,7 @@ export default {
   testsOff:
     'Test orders are off. Ask the operator to open your platform in the console and choose “Allow test orders”.',
   chooseType: 'Choose at least one event type.',
-  badAddress: 'Enter a full URL, such as https://example.com/hooks.',
+  badAddress: 'Enter a full URL that starts with https.',
   tryMeans:
     'A test order follows the scenario that you choose. No real store, courier or payment is involved, and your webhooks are sent as usual.',
   nextStep: 'Next step',

@@ -171,7 +171,7 @@ export default {
   testsOff:
     'As encomendas de teste estão desligadas. Peça ao operador que abra a sua plataforma na consola e escolha “Permitir encomendas de teste”.',
   chooseType: 'Escolha pelo menos um tipo de evento.',
-  badAddress: 'Indique um endereço completo, como https://example.com/hooks.',
+  badAddress: 'Indique um endereço completo que comece por https.',
   tryMeans:
     'Cada encomenda termina como indicado, sem envolver lojas, estafetas ou bancos. Os seus webhooks recebem os eventos de uma encomenda real.',
   nextStep: 'Passo seguinte',

@@ -159,7 +159,7 @@ export default {
   isOn: '已启用',
   testsOff: '测试订单尚未开放。请联系运营方，在控制台打开你的平台，点“开放测试订单”。',
   chooseType: '请至少选择一种事件。',
-  badAddress: '请填写完整的 URL，例如 https://example.com/hooks。',
+  badAddress: '请填写以 https 开头的完整 URL。',
   tryMeans: '测试订单按所选场景运行，不涉及真实的门店、骑手和支付，但会正常触发 webhook。',
   nextStep: '下一步',
   orderWithIt: '下单',

@@ -1,5 +1,4 @@
 /// User actions that run once however often they are tapped, form fields, and form dialogs.
-import { ApiError } from './api.js';
 import { redraw, html, icon, nothing, modal, showToast, live } from './render.js';
 import { currencySign, errorMessage, commonTexts, toMajor } from './i18n.js';
 
@@ -201,7 +200,7 @@ export const parseFormValues = async (fields, values) =>
  * @param {{name: string, label: string}[]} fields
  */
 export function explainFailure(failure, fields) {
-  const refused = failure instanceof ApiError && failure.fields[0]?.field.split(/[.[]/)[0];
+  const refused = /** @type {Partial<import('./api.js').ApiError>} */ (failure).fields?.[0]?.field;
   const label = fields.find(field => field.name === refused)?.label;
   return label ? commonTexts.inField(label, errorMessage(failure)) : errorMessage(failure);
 }

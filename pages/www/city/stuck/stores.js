@@ -28,7 +28,7 @@ const storeItem = summary => ({
   group: 'stores',
   urgency: 6,
   since: '',
-  title: summary.confirmed ? texts.storeChange : texts.storeWaits,
+  title: summary.confirmed ? texts.storeChange : texts.newStore,
   details() {
     const proposed = cachedResource(`/v1/stores/${summary.id}`)?.proposed;
     return {

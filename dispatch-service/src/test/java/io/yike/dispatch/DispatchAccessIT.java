@@ -248,7 +248,11 @@ class DispatchAccessIT extends Journey {
                         Role.OPERATOR,
                         () -> by(OPERATOR).post(imports, "name\nLi Na\n").ofType("text/csv"))
                 .on("listCouriers")
-                .as(Role.SERVICE, () -> by(SERVICE).get("/v1/couriers?fleetId=" + town.fleetId))
+                .as(
+                        Role.SERVICE,
+                        () -> by(SERVICE)
+                                .get("/v1/couriers?fleetId=" + town.fleetId)
+                                .shows(town.registerCourier()))
                 .as(
                         Role.FLEET,
                         () -> by(fleet)

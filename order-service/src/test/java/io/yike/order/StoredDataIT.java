@@ -27,6 +27,15 @@ class StoredDataIT extends StoredDataTest {
     @Autowired
     private TransactionTemplate transaction;
 
+    @Override
+    protected Map<String, List<String>> intendedChanges() {
+        return Map.of("V1002__pickup_places_of_rounds.sql", List.of("""
+                UPDATE orders SET agreement = agreement || jsonb_build_object('pickupPlace',
+                    jsonb_strip_nulls(jsonb_build_object('name', round.place, 'secondName', to_jsonb(round) -> 'second_place')))
+                FROM round_order JOIN round ON round.id = round_id
+                WHERE orders.id = order_id AND orders.ended_at IS NULL AND fulfilment = 'pickup' AND round.place IS NOT NULL"""));
+    }
+
     @Test
     void detectsAMigrationThatCorruptsValues(@TempDir Path migrations) throws IOException, SQLException {
         Files.writeString(migrations.resolve("V999999__corrupt.sql"), """

@@ -43,6 +43,7 @@ import io.yike.order.ordering.domain.OrderState.Offered;
 import io.yike.order.ordering.domain.PassingOn;
 import io.yike.order.ordering.domain.PickupPlaces;
 import io.yike.order.ordering.domain.TestRun;
+import io.yike.order.ordering.wire.PickupPlaceWire;
 import io.yike.order.payments.Payments;
 import io.yike.order.payments.domain.Payment;
 import io.yike.order.payments.domain.PaymentMethod;
@@ -255,7 +256,7 @@ class OrderViews {
                         .unattended(acceptance.unattended())
                         .promiseAt(WireValues.time(acceptance.promiseAt()))
                         .agreedPromiseAt(WireValues.time(acceptance.agreedPromiseAt())));
-        PickupPlaces.of(order).map(Wire::place).ifPresent(view::pickupPlace);
+        PickupPlaces.of(order).map(PickupPlaceWire::of).ifPresent(view::pickupPlace);
         ExpectedArrival.of(order)
                 .ifPresent(arrival -> view.expectedAt(WireValues.time(arrival.at()))
                         .delayed(arrival.delayed() ? Boolean.TRUE : null));

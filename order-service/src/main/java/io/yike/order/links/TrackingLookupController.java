@@ -28,6 +28,7 @@ import io.yike.order.ordering.domain.LockerCell;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.PickupPlaces;
+import io.yike.order.ordering.wire.PickupPlaceWire;
 import io.yike.order.pickup.PickupCode;
 import io.yike.order.pickup.PickupCodes;
 import io.yike.order.quoting.domain.Fulfilment;
@@ -137,7 +138,7 @@ class TrackingLookupController implements TrackingLinksApi {
 
     private void addPickup(TrackedOrderJson view, Order order) {
         if (!(order.state() instanceof OrderState.Ended)) {
-            PickupPlaces.of(order).map(Wire::place).ifPresent(view::pickupPlace);
+            PickupPlaces.of(order).map(PickupPlaceWire::of).ifPresent(view::pickupPlace);
         }
         if (!(order.state() instanceof OrderState.UnderWay underWay)) {
             return;

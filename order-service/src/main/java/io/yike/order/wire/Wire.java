@@ -2,7 +2,6 @@ package io.yike.order.wire;
 
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.MoneyJson;
-import io.yike.contracts.order.model.PickupPlaceJson;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.facts.PhoneNumbers;
 import io.yike.kit.problem.FieldProblem;
@@ -10,8 +9,6 @@ import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
-import io.yike.kit.wire.WireValues;
-import io.yike.order.ordering.domain.PickupPlace;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
@@ -70,15 +67,5 @@ public final class Wire {
                 .filter(id -> id.matches("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"))
                 .map(UUID::fromString)
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    public static PickupPlaceJson place(PickupPlace place) {
-        Coordinate point = place.point();
-        return new PickupPlaceJson()
-                .storeId(place.storeId())
-                .name(place.name())
-                .secondName(place.secondName())
-                .point(point == null ? null : point(point))
-                .changedAt(WireValues.timeOrNull(place.changedAt()));
     }
 }
