@@ -152,7 +152,7 @@ test('a pickup has neither the slot nor the card terminal of a delivery', async 
   assert.deepEqual([basket.method, basket.window], ['cash', null]);
 });
 
-test('keeps only the lines of a second order, and the way to pay', async () => {
+test('keeps the lines of a second order, the way to pay and the note', async () => {
   const cart = await openCart();
   cart.setQuantity(MILK, 1);
   cart.setQuantity(TEA, 1);
@@ -162,7 +162,7 @@ test('keeps only the lines of a second order, and the way to pay', async () => {
 
   const { method, note, isAgeConfirmed, afterOrderId } = cart.basket;
   assert.deepEqual(linesOf(cart), ['1 tea']);
-  assert.deepEqual([method, note, isAgeConfirmed, afterOrderId], ['credit', null, false, 'o1']);
+  assert.deepEqual([method, note, isAgeConfirmed, afterOrderId], ['credit', 'Ring twice', false, 'o1']);
 });
 
 test("ordering again joins an item's scale labels, and keeps a refusal of substitutes", async () => {
