@@ -2,9 +2,9 @@
 const NO_RENDERING = `data:text/javascript,export const nothing = '', html = () => '', svg = html, render = html,
   repeat = html, live = html;`;
 
-export async function resolve(specifier, context, next) {
+export function resolve(specifier, context, next) {
   if (specifier.includes('/lib/lit/')) return { url: NO_RENDERING, shortCircuit: true };
-  const resolved = await next(specifier, context);
+  const resolved = next(specifier, context);
   const [visit = ''] = /\?visit=\d+$/.exec(context.parentURL ?? '') ?? [];
   return { ...resolved, url: resolved.url + visit };
 }

@@ -1,8 +1,9 @@
 /// Loads the pages' modules in Node, with just enough of a browser for their logic. Nothing is rendered.
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import * as indexedDb from 'fake-indexeddb';
+import { resolve } from './resolve.js';
 
-register('./resolve.js', import.meta.url);
+registerHooks({ resolve });
 
 export const PORTO = { country: 'PT', currency: 'EUR', timeZone: 'Europe/Lisbon', languages: ['pt', 'en'] };
 export const KYOTO = { country: 'JP', currency: 'JPY', currencyDigits: 0, timeZone: 'Asia/Tokyo', languages: ['en'] };

@@ -133,6 +133,10 @@ final class Courier implements Runnable {
         target = Place.of(delivery.path(stop));
         if (place.equals(target) && day.tryPost(api, Carrier.pathOf(delivery) + "/arrive-at-" + stop)) {
             leavesStopAt = leavesAt;
+            if (stop.equals("dropoff")) {
+                day.arrivals()
+                        .put(delivery.path("orderId").asString(), day.clock().now());
+            }
         }
     }
 }

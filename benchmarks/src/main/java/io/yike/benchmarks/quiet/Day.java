@@ -12,9 +12,16 @@ import tools.jackson.databind.JsonNode;
 
 /// What the simulated people share: the district, the clock, the seed and the log.
 ///
+/// @param arrivals the minute at which a courier reached the door, by the id of the order
 /// @param failure completes with the first exception of a person, which ends the day
 record Day(
-        District district, People people, DayClock clock, long seed, PrintWriter log, CompletableFuture<Void> failure)
+        District district,
+        People people,
+        DayClock clock,
+        long seed,
+        PrintWriter log,
+        Map<String, Double> arrivals,
+        CompletableFuture<Void> failure)
         implements Executor {
 
     /// The longest time that a resident takes to react to a notification.

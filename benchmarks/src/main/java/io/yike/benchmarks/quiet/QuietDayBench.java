@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -51,7 +52,13 @@ public final class QuietDayBench implements Callable<Integer> {
             People people = isPrompt ? People.PROMPT : People.SLOW;
             District district = District.register(connection, platform.addresses(), people.couriers());
             Day day = new Day(
-                    district, people, new DayClock(), seed, spec.commandLine().getErr(), new CompletableFuture<>());
+                    district,
+                    people,
+                    new DayClock(),
+                    seed,
+                    spec.commandLine().getErr(),
+                    new ConcurrentHashMap<>(),
+                    new CompletableFuture<>());
             List<Courier> couriers = district.couriers().stream()
                     .map(rider -> new Courier(day, rider))
                     .toList();

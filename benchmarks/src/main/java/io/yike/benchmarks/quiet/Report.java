@@ -44,7 +44,7 @@ record Report(List<Outcome> outcomes) {
         out.printf(Locale.ROOT, "%.1f %% of the taken orders completed.%n", 100.0 * completed() / Math.max(1, taken()));
     }
 
-    /// Compares each delivery's handover with the time that its quote promised.
+    /// Compares each courier's arrival at the door with the time that its quote promised.
     void printPromises(PrintWriter out) {
         List<Double> late = outcomes.stream()
                 .flatMap(each -> Stream.ofNullable(each.minutesLate()))

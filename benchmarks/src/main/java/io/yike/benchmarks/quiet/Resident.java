@@ -110,8 +110,9 @@ final class Resident {
             JsonNode order = day.get(api, path);
             String state = order.path("state").asString();
             if (order.has("endedAt")) {
-                if (state.equals("completed") && !isPickup(order)) {
-                    minutesLate = minuteOf(order.path("endedAt")) - promisedAt;
+                Double arrivedAt = day.arrivals().get(order.path("orderId").asString());
+                if (arrivedAt != null) {
+                    minutesLate = arrivedAt - promisedAt;
                     day.note(String.format(
                             Locale.ROOT,
                             "the delivery of resident %d came %+.1f minutes after its promise",
