@@ -201,16 +201,16 @@ public final class Accounts {
     public Map<String, String> subAccountsIn(String party, List<String> references) {
         return jdbc
                 .sql("""
-                select distinct on (reference) reference, party from ledger_journal join ledger_entry on journal_id = id
+                select reference, party from ledger_journal join ledger_entry on journal_id = id
                 where reference = any(:references) and starts_with(party, :prefix)
-                order by reference, posted_at desc
+                order by posted_at
                 """)
                 .param("references", references.toArray(String[]::new))
                 .param("prefix", party + "/")
                 .query(Row.to(row -> Map.entry(row.text("reference"), row.text("party"))))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (_, later) -> later));
     }
 
     /// The totals of an account for each of these references.
