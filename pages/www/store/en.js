@@ -108,7 +108,7 @@ export default {
   customerGets: count => `The customer gets ${many(count, 'item', 'items')}`,
   acceptThis: 'Accept with changes',
   changeThis: 'Save changes',
-  payBackDifference: 'Order updated. The customer has paid, so pay back the difference that Sales shows.',
+  payBackDifference: 'Order updated. Once it has ended, Sales lists the difference to pay back to the customer.',
   acceptedLikeThis: 'Order updated',
   offerIsOver: 'This order can no longer be changed',
   toOrders: 'Back to orders',

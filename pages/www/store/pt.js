@@ -110,7 +110,7 @@ export default {
   customerGets: count => `O cliente recebe ${many(count, 'unidade', 'unidades')}`,
   acceptThis: 'Aceitar com alterações',
   changeThis: 'Guardar alterações',
-  payBackDifference: 'Encomenda atualizada. O cliente já pagou: devolva a diferença indicada em Vendas.',
+  payBackDifference: 'Encomenda atualizada. Quando terminar, Vendas indica a diferença a devolver ao cliente.',
   acceptedLikeThis: 'Encomenda atualizada',
   offerIsOver: 'Esta encomenda já não pode ser alterada',
   toOrders: 'Ver encomendas',

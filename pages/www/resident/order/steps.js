@@ -116,11 +116,11 @@ function upcomingSteps(order) {
     ...(isAccepted ? [] : [{ text: texts.steps.toAccept }]),
     ...(order.state === 'ready' || hasLeft || order.unattended
       ? []
-      : [{ text: texts.steps.toPack, at: isDelivery ? undefined : end }]),
+      : [{ text: texts.steps.toPack, at: isDelivery || order.window ? undefined : end }]),
     ...(!isDelivery || hasLeft
       ? []
       : [{ text: isDeliveredByStore(order) ? texts.steps.toLeave : texts.steps.toPickUp }]),
-    { text: isDelivery ? texts.steps.toDoor : texts.steps.toFetch, at: isDelivery ? end : undefined },
+    { text: isDelivery ? texts.steps.toDoor : texts.steps.toFetch, at: isDelivery ? end : order.window?.start },
   ];
 }
 

@@ -75,7 +75,7 @@ export default {
     toPack: '门店备货',
     toPickUp: '骑手取货',
     toDoor: '送达',
-    toFetch: '到店自提',
+    toFetch: '自提',
     unfulfilled: '门店未接单',
   },
 

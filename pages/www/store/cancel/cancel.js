@@ -101,8 +101,10 @@ function cost({ order, terms }) {
   if (!terms.allowed) return html`<p>${texts.ended}</p>`;
   const hasLeft = ['picked_up', 'at_dropoff', 'returning'].includes(order.delivery?.state ?? '');
   const byCarrier = order.delivery?.handledBy ? texts.bringBack : texts.tripIsYours;
+  // The customer also paid for items that went missing since, which the terms no longer count.
+  const owed = order.payment?.paidAlready ? (order.payment.collected?.amount ?? 0) - terms.fee.amount : 0;
   return html`<p>${terms.fee.amount ? texts.customerPays(formatMoney(terms.fee)) : hasLeft ? byCarrier : texts.free}</p>
-    ${order.payment?.paidAlready && terms.refund.amount ? html`<p class="note hot"><span>${texts.payBack(formatMoney(terms.refund))}</span></p>` : nothing}`;
+    ${owed > 0 ? html`<p class="note hot"><span>${texts.payBack(formatMoney({ ...terms.fee, amount: owed }))}</span></p>` : nothing}`;
 }
 
 /** @param {Cancelling} cancelling */

@@ -19,6 +19,28 @@ class CorrectionsPageTest extends PageTest {
     private final List<Map<String, Object>> sent = new CopyOnWriteArrayList<>();
 
     @Test
+    void cancellingAPaidOrderWithAMissingItemNamesAllThatWasPaid() {
+        String offer = platform.store.offer(Duration.ofMinutes(30));
+        Object orderId =
+                platform.store.respondToOffer(offer, "accept", Map.of()).getOrDefault("orderId", "");
+        String path = "/v1/orders/" + orderId;
+        Map<String, Object> paid =
+                Map.of("method", "provider", "paidAlready", true, "collected", FakeStore.money(3280));
+        platform.stubs.put("GET " + path, _ -> Map.of("orderId", orderId, "state", "accepted", "payment", paid));
+        platform.stubs.put(
+                "GET " + path + "/cancellation-terms",
+                _ -> Map.of(
+                        "allowed", true, "fault", "store", "fee", FakeStore.money(0), "refund", FakeStore.money(1290)));
+        Page page = openStoreOnAPhone();
+
+        press(page, "更多");
+        press(page, "取消订单");
+        page.locator("dialog").getByText("商品售罄").click();
+
+        assertThat(page.locator("dialog")).containsText("请退还顾客 ¥32.80");
+    }
+
+    @Test
     void aStorePassesOnAnOrderAfterSeeingWhatCancellingCosts() {
         String offer = platform.store.offer(Duration.ofMinutes(30));
         Object orderId =
