@@ -183,6 +183,7 @@ class DeskPageTest extends PageTest {
         affectOneBooking("PUT /v1/facilities/f");
         page.navigate(platform.uri() + "/city/?view=facilities&id=f");
         press(page, "Retire");
+        page.locator("dialog button.hot").click();
         assertThat(page.locator("dialog li")).containsText("Ana");
         api.stub("PUT /v1/facilities/f", "{}");
         submit(page, "retire");

@@ -431,13 +431,11 @@ class StorePageTest extends PageTest {
     }
 
     @Test
-    void keepsTypedHoursAfterAnEditConflict() {
+    void savesTypedHoursAfterSomebodyEditedAnotherField() {
         Page page = store("#/hours");
         assertThat(page.getByLabel("添加日期")).isVisible();
         page.getByLabel("添加日期").fill("2030-01-01");
         platform.store.editElsewhere();
-        press(page, "保存");
-        assertThat(page.getByText("已被他人修改")).isVisible();
 
         press(page, "保存");
         assertThat(page.getByText("已保存")).isVisible();

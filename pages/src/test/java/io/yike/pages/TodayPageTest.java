@@ -114,8 +114,7 @@ class TodayPageTest extends PageTest {
                                 ledger.time(),
                                 "retryAt",
                                 ledger.time()))));
-        var api = new FakeRecycling(platform);
-        api.stub("POST " + jobs + "/plan-routes/retry", "");
+        platform.stubs.put("POST " + jobs + "/plan-routes/retry", _ -> Reply.empty(204));
         Page page = browsers.open(platform.uri() + "/city/?view=stuck", 390, "en");
 
         assertThat(page.locator(".stuck > li")).containsText("background job: route planning");
@@ -143,12 +142,14 @@ class TodayPageTest extends PageTest {
                         "machineCode",
                         "4004512345")));
         var api = new FakeRecycling(platform);
+        api.lists("/v1/stores", "{'id': '%s', 'name': 'Corner shop'}".formatted(FakeStore.ID));
+        api.lists("/v1/stores?waiting=true&limit=200");
         String decision = "POST /v1/connection-reviews/" + FakeStore.ID + "/decision";
         api.stub(decision, "{}");
         Page page = browsers.open(platform.uri() + "/city/?view=stuck", 390, "en");
 
         assertThat(page.locator(".stuck > li")).containsText("till.example · 4004512345");
-        assertThat(page.locator(".stuck > li").getByText("Corner shop")).isVisible();
+        assertThat(page.locator(".stuck > li")).containsText("Corner shop");
         assertThat(Browsers.obstacles(page)).isEmpty();
         screenshot(page, "connection-review");
         press(page, "Remove");

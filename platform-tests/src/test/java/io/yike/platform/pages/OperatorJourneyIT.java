@@ -58,6 +58,7 @@ class OperatorJourneyIT {
         button(city, "I have saved it").click();
         assertThat(link(city, name)).isVisible();
         button(city, "Retire").click();
+        city.locator("dialog button.hot").click();
         assertThat(button(city, "Restore")).isVisible();
         assertThat(demo.browserErrors()).isEmpty();
     }
