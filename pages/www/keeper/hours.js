@@ -1,5 +1,6 @@
 /// The facility's weekly and special opening hours, and this device's settings.
 import { alertsCard } from '../shared/alerts/card.js';
+import { ApiError } from '../shared/api.js';
 import { topDown } from '../shared/top-down.js';
 import { deviceCard } from '../shared/device.js';
 import { dialogView } from '../shared/forms.js';
@@ -52,9 +53,15 @@ async function save(cancelsAtMost) {
     weekly: draft.weekly.map(each => ({ day: each.day, ...toApiOpening(each) })),
     exceptions: (draft.exceptions ?? []).map(each => ({ ...each, openings: each.openings.map(toApiOpening) })),
   };
-  await saveProfile(seen, { hours }, cancelsAtMost);
+  try {
+    await saveProfile(seen, { hours }, cancelsAtMost);
+    showToast(commonTexts.saved);
+  } catch (failure) {
+    if (!(failure instanceof ApiError && failure.status === 412)) throw failure;
+    // Somebody changed the same list, so the draft could never be saved. Show their hours instead.
+    showToast(errorMessage(failure));
+  }
   draft = null;
-  showToast(commonTexts.saved);
 }
 
 export function hoursPage() {

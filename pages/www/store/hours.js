@@ -1,4 +1,5 @@
 /// When the store is open, each week and on certain days, and its phone.
+import { ApiError } from '../shared/api.js';
 import { dialogView, isRunning, runAction } from '../shared/forms.js';
 import { redraw, html, nothing, showToast } from '../shared/render.js';
 import { hoursCards } from '../shared/hours.js';
@@ -38,7 +39,11 @@ async function save() {
       showToast(commonTexts.saved);
     });
   } catch (failure) {
-    error = errorMessage(failure);
+    if (failure instanceof ApiError && failure.status === 412) {
+      // Somebody changed the same list, so the draft could never be saved. Show their hours instead.
+      draft = null;
+      showToast(errorMessage(failure));
+    } else error = errorMessage(failure);
     redraw();
   }
 }

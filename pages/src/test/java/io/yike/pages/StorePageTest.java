@@ -431,6 +431,24 @@ class StorePageTest extends PageTest {
     }
 
     @Test
+    void showsTheOtherPersonsSpecialDayAfterAConflictAndThenSavesBoth() {
+        Page page = store("#/hours");
+        page.getByLabel("添加日期").fill("2030-01-01");
+        Map<String, Object> theirs =
+                Map.of("weekly", List.of(), "exceptions", List.of(Map.of("date", "2030-02-02", "openings", List.of())));
+        platform.store.edit(platform.store.profileTag(), Map.of("hours", theirs));
+        press(page, "保存");
+        assertThat(page.getByText("已被他人修改")).isVisible();
+        assertThat(platform.store.hours()).isEqualTo(theirs);
+        assertThat(page.locator("main")).containsText("2 月 2 日");
+
+        page.getByLabel("添加日期").fill("2030-01-01");
+        press(page, "保存");
+        assertThat(page.getByText("已保存")).isVisible();
+        assertThat(platform.store.hours().toString()).contains("2030-01-01", "2030-02-02");
+    }
+
+    @Test
     void savesTypedHoursAfterSomebodyEditedAnotherField() {
         Page page = store("#/hours");
         assertThat(page.getByLabel("添加日期")).isVisible();
