@@ -4,7 +4,7 @@ import { redraw } from '../shared/render.js';
 import { longPoll } from '../shared/connection.js';
 import { queueImport } from '../shared/lazy.js';
 import { addressOf, nameOf } from '../shared/names.js';
-import { onSent } from '../shared/outbox.js';
+import { onSent, outbox } from '../shared/outbox.js';
 import { STATE_AFTER_ACTION, loadRecipient, stateOf, trip } from './trip-state.js';
 
 /** @typedef {import('../types.js').Delivery} Delivery */
@@ -138,7 +138,11 @@ export async function refreshTrip(waitSeconds = 0) {
   for (const { deliveryId, orderId } of Object.values(trip.deliveries))
     if (!openIds.has(deliveryId)) withPay(pay => pay.expectPay(orderId));
   const before = Object.values(trip.deliveries);
-  trip.deliveries = pickByIds(openIds, trip.deliveries);
+  // The server may have a hand-over before its response arrives here, and the confirmation needs the delivery.
+  const beingSent = outbox.actions
+    .filter(({ name, wrong }) => name === 'hand-over' && !wrong)
+    .map(({ about }) => about);
+  trip.deliveries = pickByIds(new Set([...openIds, ...beingSent]), trip.deliveries);
   trip.recipients = pickByIds(openIds, trip.recipients);
   for (const id of openIds) {
     trip.deliveries[id] = await requestJson('GET', `/v1/deliveries/${id}`);
