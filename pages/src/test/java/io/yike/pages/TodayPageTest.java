@@ -149,7 +149,7 @@ class TodayPageTest extends PageTest {
         Page page = browsers.open(platform.uri() + "/city/?view=stuck", 390, "en");
 
         assertThat(page.locator(".stuck > li")).containsText("till.example · 4004512345");
-        assertThat(page.locator(".stuck > li")).containsText("Corner shop");
+        assertThat(page.locator(".stuck > li").getByText("Corner shop")).isVisible();
         assertThat(Browsers.obstacles(page)).isEmpty();
         screenshot(page, "connection-review");
         press(page, "Remove");
