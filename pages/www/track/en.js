@@ -5,6 +5,7 @@ export default {
   numbered: number => `Order #${number}`,
   stages: {
     placed: 'Waiting for a store',
+    scheduled: 'Scheduled',
     packing: 'Packing your order',
     packed: 'Packed and waiting to leave',
     collectable: 'Ready to collect',

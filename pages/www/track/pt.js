@@ -7,6 +7,7 @@ export default {
   numbered: number => `Encomenda n.º ${number}`,
   stages: {
     placed: 'À espera de uma loja',
+    scheduled: 'Agendada',
     packing: 'A preparar a encomenda',
     packed: 'Pronta para sair',
     collectable: 'Pronta para levantar',

@@ -9,10 +9,11 @@ import { texts } from './texts.js';
  * @param {TrackedOrder} order
  * @returns {keyof typeof texts.stages}
  */
-export function stageOf({ state, fulfilment, deliveryState, handledBy, lockerName, unattended }) {
+export function stageOf({ state, fulfilment, deliveryState, handledBy, lockerName, unattended, window }) {
   const isByStore = handledBy === 'store';
   if (state === 'completed') return fulfilment === 'pickup' ? 'collected' : lockerName ? 'inLocker' : 'delivered';
   if (state === 'cancelled' || state === 'unfulfilled' || state === 'returned') return state;
+  if (state === 'placed' && window) return 'scheduled';
   if (state === 'placed' || state === 'offered') return 'placed';
   if (fulfilment === 'pickup') return state === 'ready' || unattended ? 'collectable' : 'packing';
   if (deliveryState === 'returning') return 'returning';

@@ -4,6 +4,7 @@ export default {
   numbered: (/** @type {number} */ number) => `订单 #${number}`,
   stages: {
     placed: '已下单，等待门店接单',
+    scheduled: '已预约',
     packing: '门店正在备货',
     packed: '已备好，等待配送',
     collectable: '可以取货了',

@@ -12,6 +12,7 @@ export default {
   machine: 'Vending machine',
   collectAtMachine: 'Collect it at the machine',
   codeForMachine: store => `enter it at ${store}`,
+  collectThereBy: time => `Collect it by ${time}.`,
   collectBy: time => `Collect it by ${time}. Only the store’s opening hours count.`,
   notTooLate: 'Until the bag is back in the store, you can still get it with your code.',
   atMachine: time =>

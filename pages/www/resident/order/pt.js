@@ -13,6 +13,7 @@ export default {
   machine: 'Máquina de venda',
   collectAtMachine: 'Levante na máquina',
   codeForMachine: store => `introduza-o em ${store}`,
+  collectThereBy: time => `Levante-a até ${time}.`,
   collectBy: time => `Levante-a até ${time}. Só conta o horário em que a loja está aberta.`,
   notTooLate: 'Enquanto o saco não chegar à loja, ainda o pode receber com o seu código.',
   atMachine: time => `Só paga o que sair da máquina. Levante até ${time}, ou a encomenda é cancelada sem custos.`,

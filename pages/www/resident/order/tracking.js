@@ -192,7 +192,7 @@ const activeCard = ({ order, entries, code, path }) => {
       ${isAtDoor ? deliveryParts?.waitingNote(order) : nothing}
       ${stageOf(order) === 'returning' && code ? html`<p>${texts.notTooLate}</p>` : nothing}
       ${stageOf(order) === 'returning' ? moneyParts(({ returningPart }) => returningPart(order, entries, path && cachedGet(path)?.courierPhone)) : nothing}
-      ${collectBy ? html`<p class="soft">${(order.unattended ? texts.atMachine : texts.collectBy)(formatEnd(collectBy, unlessToday))}</p>` : nothing}
+      ${collectBy ? html`<p class="soft">${(order.unattended ? texts.atMachine : order.pickupPlace && !order.pickupPlace.storeId ? texts.collectThereBy : texts.collectBy)(formatEnd(collectBy, unlessToday))}</p>` : nothing}
       ${order.ageRestricted ? html`<p class="row">${icon('user')}<span>${texts.showId}</span></p>` : nothing}
       ${
         isUnpaid(order)

@@ -13,6 +13,7 @@ export default {
   machine: '自动售货机',
   collectAtMachine: '请到售货机取货',
   codeForMachine: (/** @type {string} */ store) => `在${store}输入`,
+  collectThereBy: (/** @type {string} */ time) => `请在 ${time} 前取货。`,
   collectBy: (/** @type {string} */ time) => `请在 ${time} 前取货。只计算门店的营业时间。`,
   notTooLate: '商品退回门店之前，您仍可凭收货码收货。',
   atMachine: (/** @type {string} */ time) => `按实际出货收费。取货截止：${time}，逾期订单将免费取消。`,
