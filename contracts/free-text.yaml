@@ -34,7 +34,7 @@ erased:
     editUser: [displayName]
     createInvitation: [label]
   order-service:
-    placeOrder: [payer.name, destination.address, recipient.name, recipient.note, invoice.title, invoice.taxNumber]
+    placeOrder: [bagName, payer.name, destination.address, recipient.name, recipient.note, invoice.title, invoice.taxNumber]
     rateOrder: [comment]
     editRating: [comment]
     replyToRating: [text]
@@ -45,6 +45,9 @@ erased:
     adjustOrder: [reason]
     addProgrammeMember: [name, reference, household]
     saveProgrammeMember: [name, reference, household]
+    createPickupPoint: [directions]
+    editPickupPoint: [directions]
+    acceptOrganiserInvitation: [name, directions]
   recycling-service:
     correctWeighIn: [reason]
     reviewWeighIn: [reason]
@@ -175,6 +178,8 @@ kept:
       setHelpContact: [phone]
       openRound: [title, secondTitle, place, secondPlace]
       postponeRound: [title]
+      createPickupPoint: [name, secondName]
+      editPickupPoint: [name, secondName]
       createProgramme: [name, secondName, goods.name, goods.secondName]
       editProgramme: [name, secondName, goods.name, goods.secondName]
       createCampaign: [title, secondTitle]

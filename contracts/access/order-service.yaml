@@ -72,11 +72,43 @@ order-service:
     own: {store: is the round's store, chain: one of its stores may}
     any: {operator: acts for a store that cannot supply}
   getRoundSheet:
-    own: {store: is the round's store, chain: one of its stores may}
+    own: {store: is the round's store, chain: one of its stores may, resident: organises the round's pickup point}
     any: {operator: oversees all orders}
   exportRoundSheet:
-    own: {store: is the round's store, chain: one of its stores may}
+    own: {store: is the round's store, chain: one of its stores may, resident: organises the round's pickup point}
     any: {operator: oversees all orders}
+  handOverBag:
+    own: {store: is the round's store, chain: one of its stores may, resident: organises the round's pickup point}
+  cancelEnteredOrder:
+    own: {store: is the round's store, chain: one of its stores may, resident: organises the round's pickup point}
+  createPickupPoint:
+    own: {store: is the point's store, chain: one of its stores may}
+    any: {operator: organises emergency supply with a store}
+  listPickupPoints:
+    own: {store: is the point's store, chain: one of its stores may, resident: organises the point or did}
+    any: {operator: organises emergency supply with a store}
+  getPickupPoint:
+    own: {store: is the point's store, chain: one of its stores may, resident: organises the point}
+    any: {operator: organises emergency supply with a store}
+  editPickupPoint:
+    own: {store: is the point's store, chain: one of its stores may, resident: organises the point}
+    any: {operator: organises emergency supply with a store}
+  retirePickupPoint:
+    own: {store: is the point's store, chain: one of its stores may}
+    any: {operator: organises emergency supply with a store}
+  inviteOrganiser:
+    own: {store: is the point's store, chain: one of its stores may}
+    any: {operator: organises emergency supply with a store}
+  removeOrganiser:
+    own: {store: is the point's store, chain: one of its stores may, resident: organises the point or did}
+    any: {operator: organises emergency supply with a store}
+  getPickupPointReport:
+    own: {store: is the point's store, chain: one of its stores may, resident: organises the point or did}
+    any: {operator: organises emergency supply with a store}
+  findOrganiserInvitation:
+    any: {resident: has the secret token}
+  acceptOrganiserInvitation:
+    any: {resident: has the secret token}
   getInvoiceRequest:
     own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter or accepted by it, agent: has a mandate from the resident, chain: one of its stores may}
     any: {operator: oversees all orders, service: prints the store's ticket}

@@ -39,6 +39,10 @@ tags:
     description: Buyers' ratings of completed orders, and the stores' replies.
   - name: Rounds
     description: Group buying. A store collects orders for one time window, and supplies them only if there are enough.
+  - name: RoundBags
+    description: Handing out a round's bags by name, and cancelling the orders that staff have entered.
+  - name: PickupPoints
+    description: The places where a store's rounds are handed out, and the residents who organise them.
   - name: Invoices
     description: The details that a store needs to issue an invoice.
   - name: Settlements
@@ -1092,7 +1096,8 @@ paths:
             `store_unknown`: not the caller's store, or not confirmed. `round_limits_not_possible`: `mostOrders` is below `fewestOrders`.
             `round_closes_in_the_past`. `round_closes_too_late`: it closes less than two hours before its window. `item_not_carried`: the store does not sell
             the item online. `round_not_serviceable`: the store could not take an order for this window and point, for example outside its opening hours;
-            `detail` gives the reason. `round_needs_staff`: the store is unattended.
+            `detail` gives the reason. `round_needs_staff`: the store is unattended. `pickup_point_unknown`: the store has no such pickup point in use.
+            `place_not_possible`: `place` or `point` is given with `pickupPointId`.
             `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`, `idempotency_key_reused`.
             Programmes: `programme_unknown`, `programme_not_running`, `store_not_in_programme`, `item_not_in_programme`, `head_start_not_possible`.
           content:
@@ -1107,7 +1112,7 @@ paths:
       tags: [Rounds]
       operationId: listRounds
       summary: List rounds, newest first
-      description: Needs no token. Without `storeId` and `programmeId`, it lists only rounds that are open.
+      description: Needs no token. Without `storeId`, `programmeId` and `pickupPointId`, it lists only rounds that are open.
       security: []
       parameters:
         - name: lat
@@ -1132,6 +1137,18 @@ paths:
           in: query
           description: 'Only the rounds of this programme, in every state. Default: all rounds.'
           schema: {type: string, format: uuid}
+        - name: pickupPointId
+          in: query
+          description: 'Only the rounds at this pickup point, in every state. Default: all rounds.'
+          schema: {type: string, format: uuid}
+        - name: from
+          in: query
+          description: 'Only rounds whose window starts at this time or later. Default: no limit.'
+          schema: {type: string, format: date-time}
+        - name: until
+          in: query
+          description: 'Only rounds whose window starts before this time. Default: no limit.'
+          schema: {type: string, format: date-time}
         - {$ref: 'common.yaml#/components/parameters/Cursor'}
         - {$ref: 'common.yaml#/components/parameters/Limit'}
       responses:
@@ -1249,7 +1266,8 @@ paths:
       summary: Read the packing sheet of a round
       description: >-
         Allowed for the store, its chain and operators. The sheet is computed from the orders at each request. It leaves out orders that are `cancelled` or
-        `unfulfilled`, or whose payment is pending.
+        `unfulfilled`, or whose payment is pending. The organiser of the round's pickup point gets the pickups at that point, until three days after the
+        window. Reads of bag names are audit-logged.
       responses:
         '200':
           description: The totals by item, and the bags.
@@ -1275,7 +1293,7 @@ paths:
       summary: Export the packing sheet of a round as CSV
       description: >-
         Has a row for each total of `getRoundSheet`, and then one for each line of each bag. The column `row` is `total` or `bag`. `due` is in major units,
-        on the first row of a bag. The encoding is UTF-8 with a byte order mark.
+        on the first row of a bag. A sheet with bag names has them in a last column, `bagName`. The encoding is UTF-8 with a byte order mark.
       responses:
         '200':
           description: The CSV file.
@@ -1286,6 +1304,390 @@ paths:
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
         '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}/bags/{orderId}/hand-over:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+      - {$ref: '#/components/parameters/OrderId'}
+    post:
+      tags: [RoundBags]
+      operationId: handOverBag
+      summary: Hand over a bag without its code
+      description: >-
+        Allowed for the store, its chain and the organiser of the round's pickup point. It completes a pickup at that point, or a pickup that the store has
+        entered. Once the window has begun, the bag need not be marked as ready. The request is idempotent.
+      parameters:
+        - {name: ageChecked, in: query, description: 'Whether the store has checked the age of the buyer. Default: false.', schema: {type: boolean}}
+      responses:
+        '204':
+          description: The order is completed.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `not_accepted_yet`, `not_ready`, `order_final`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:not_ready', title: The store has not packed the order yet, status: 409, code: not_ready}
+        '422':
+          description: >-
+            `age_not_checked`: the bag has age-restricted goods. Only the store can hand it over, with `ageChecked`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:age_not_checked', title: The store must check the age of the buyer, status: 422, code: age_not_checked}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}/bags/{orderId}/cancel:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+      - {$ref: '#/components/parameters/OrderId'}
+    post:
+      tags: [RoundBags]
+      operationId: cancelEnteredOrder
+      summary: Cancel an entered order
+      description: >-
+        Allowed for the store, its chain and the organiser of the round's pickup point. The order ends free of charge, as if the store had withdrawn it with
+        `cancelOrder`. The request is idempotent.
+      responses:
+        '204':
+          description: The order is cancelled.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `order_final`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:order_final', title: The order has ended, status: 409, code: order_final}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-points:
+    post:
+      tags: [PickupPoints]
+      operationId: createPickupPoint
+      summary: Create a pickup point
+      description: >-
+        Allowed for the store, its chain and operators. Rounds are then opened at the point with `pickupPointId`.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewPickupPoint'}
+            example: {storeId: 0199b3a0-0000-7000-8000-00000000000a, name: Plane Tree Estate, point: {lat: 31.2311, lng: 121.4752}, shareBasisPoints: 1000}
+      responses:
+        '201':
+          description: Created.
+          headers:
+            Location: {description: The URL of the pickup point., schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupPoint'}
+              examples:
+                example: {$ref: '#/components/examples/PickupPoint'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/IdempotencyConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `store_unknown`: not the caller's store, or not confirmed. `point_name_is_an_address`: the name has a flat number, which belongs in `directions`.
+            `idempotency_key_reused`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:store_unknown', title: No such store, status: 422, code: store_unknown}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [PickupPoints]
+      operationId: listPickupPoints
+      summary: List pickup points, newest first
+      description: >-
+        With `storeId`, the store, its chain and operators get the store's points, also the retired ones. Only a resident may omit it, and gets the points that they
+        organise, or did in the last year.
+      parameters:
+        - {name: storeId, in: query, description: 'The store. Default: the points of the calling resident.', schema: {type: string, format: uuid}}
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page of pickup points.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupPointPage'}
+              example: {items: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-points/{pickupPointId}:
+    parameters:
+      - {$ref: '#/components/parameters/PickupPointId'}
+    get:
+      tags: [PickupPoints]
+      operationId: getPickupPoint
+      summary: Read a pickup point
+      description: >-
+        Allowed for the store, its chain, operators and the point's organiser.
+      responses:
+        '200':
+          description: The pickup point.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupPoint'}
+              examples:
+                example: {$ref: '#/components/examples/PickupPoint'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [PickupPoints]
+      operationId: editPickupPoint
+      summary: Change a pickup point
+      description: >-
+        Allowed for the store, its chain and operators. The organiser can change only `directions`. A round keeps the name, position and share that it was
+        opened with.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PickupPointTerms'}
+            example: {name: Plane Tree Estate, point: {lat: 31.2311, lng: 121.4752}, shareBasisPoints: 1200}
+      responses:
+        '200':
+          description: Saved.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupPoint'}
+              examples:
+                example: {$ref: '#/components/examples/PickupPoint'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `pickup_point_retired`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:pickup_point_retired', title: The pickup point is retired, status: 409, code: pickup_point_retired}
+        '412':
+          description: >-
+            `stale`: the point has changed since it was read.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:stale', title: The pickup point has changed, status: 412, code: stale}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `point_name_is_an_address`: the name has a flat number, which belongs in `directions`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:point_name_is_an_address', title: The public name must not have a flat number, status: 422, code: point_name_is_an_address}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    delete:
+      tags: [PickupPoints]
+      operationId: retirePickupPoint
+      summary: Retire a pickup point
+      description: >-
+        Allowed for the store, its chain and operators. Its organiser is removed, and its report stays. The request is idempotent.
+      responses:
+        '204':
+          description: The point is retired.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `point_in_use`: the point has a round or a bag that has not ended.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:point_in_use', title: The pickup point has open rounds or bags, status: 409, code: point_in_use}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-points/{pickupPointId}/invitation:
+    parameters:
+      - {$ref: '#/components/parameters/PickupPointId'}
+    post:
+      tags: [PickupPoints]
+      operationId: inviteOrganiser
+      summary: Invite an organiser
+      description: >-
+        Allowed for the store, its chain and operators. The link works once, within seven days, and replaces any earlier link. The current organiser stays
+        until it is accepted.
+      responses:
+        '200':
+          description: The new link. It is not shown again.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrganiserInvitation'}
+              example: {token: q3Zr0m8Xb1VtY7kLw2NcHs9Ua4DfGj6Pe5Ri0OyTxMA, url: 'https://yike.example/resident/organiser/#/invitation/01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b39/q3Zr0m8Xb1VtY7kLw2NcHs9Ua4DfGj6Pe5Ri0OyTxMA', expiresAt: '2026-11-30T10:00:00Z'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `pickup_point_retired`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:pickup_point_retired', title: The pickup point is retired, status: 409, code: pickup_point_retired}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-points/{pickupPointId}/invitation-lookups:
+    parameters:
+      - {$ref: '#/components/parameters/PickupPointId'}
+    post:
+      tags: [PickupPoints]
+      operationId: findOrganiserInvitation
+      summary: Read an invitation
+      description: >-
+        Allowed for a resident who has the token. It shows the point and its share before the resident accepts.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OrganiserToken'}
+            example: {token: q3Zr0m8Xb1VtY7kLw2NcHs9Ua4DfGj6Pe5Ri0OyTxMA}
+      responses:
+        '200':
+          description: The pickup point, without its organiser and directions.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupPoint'}
+              examples:
+                example: {$ref: '#/components/examples/PickupPoint'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `invitation_unknown`: the token is wrong, used, replaced or expired.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:invitation_unknown', title: The invitation is not valid, status: 422, code: invitation_unknown}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-points/{pickupPointId}/acceptance:
+    parameters:
+      - {$ref: '#/components/parameters/PickupPointId'}
+    post:
+      tags: [PickupPoints]
+      operationId: acceptOrganiserInvitation
+      summary: Become the organiser
+      description: >-
+        Allowed for a resident who has the token. An earlier organiser and their directions are removed at once. The request is idempotent.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OrganiserAcceptance'}
+            example: {token: q3Zr0m8Xb1VtY7kLw2NcHs9Ua4DfGj6Pe5Ri0OyTxMA, name: Chen Hong, directions: 'Building 12, flat 101'}
+      responses:
+        '200':
+          description: The pickup point.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupPoint'}
+              examples:
+                example: {$ref: '#/components/examples/PickupPoint'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `invitation_unknown`: the token is wrong, used, replaced or expired.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:invitation_unknown', title: The invitation is not valid, status: 422, code: invitation_unknown}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-points/{pickupPointId}/organiser:
+    parameters:
+      - {$ref: '#/components/parameters/PickupPointId'}
+    delete:
+      tags: [PickupPoints]
+      operationId: removeOrganiser
+      summary: Remove the organiser
+      description: >-
+        Allowed for the store, its chain, operators and the organiser. It takes effect at once, and also removes their `directions`. Open
+        rounds go on, and the store hands out their bags. The request is idempotent.
+      responses:
+        '204':
+          description: The point has no organiser.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/pickup-points/{pickupPointId}/report:
+    parameters:
+      - {$ref: '#/components/parameters/PickupPointId'}
+    get:
+      tags: [PickupPoints]
+      operationId: getPickupPointReport
+      summary: Read what the store and its organisers owe each other
+      description: >-
+        Allowed for the store, its chain and operators. A current or former organiser gets only their own account. A bag counts on the day of its hand-over,
+        for the organiser of that moment. A refund counts on its own day, for the organiser of its bag. The two parties settle outside Yike.
+      parameters:
+        - {$ref: '#/components/parameters/StatementFrom'}
+        - {$ref: '#/components/parameters/StatementTo'}
+      responses:
+        '200':
+          description: The report.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PickupPointReport'}
+              example: {accounts: [{organiser: {name: Chen Hong, since: '2026-11-01T10:00:00Z'}, total: {bags: 40, goods: {amount: 100000, currency: CNY}, refunds: {amount: 0, currency: CNY}, share: {amount: 10000, currency: CNY}, cashTaken: {amount: 30000, currency: CNY}, owedToStore: {amount: 20000, currency: CNY}}, days: [{day: '2026-11-24', bags: 40, goods: {amount: 100000, currency: CNY}, refunds: {amount: 0, currency: CNY}, share: {amount: 10000, currency: CNY}, cashTaken: {amount: 30000, currency: CNY}, owedToStore: {amount: 20000, currency: CNY}}]}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '422':
+          description: >-
+            `range_not_possible`: the last day is before the first, or the range has more than 366 days.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:range_not_possible', title: The range must have 1 to 366 days, status: 422, code: range_not_possible}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/orders/{orderId}/invoice:
@@ -3719,6 +4121,13 @@ components:
       description: The id of the round.
       schema: {type: string, format: uuid}
       example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38
+    PickupPointId:
+      name: pickupPointId
+      in: path
+      required: true
+      description: The id of the pickup point.
+      schema: {type: string, format: uuid}
+      example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b39
     PayeeStoreId:
       name: storeId
       in: path
@@ -3847,7 +4256,7 @@ components:
         The basket violates a rule: `duplicate_sku`, `price_required`, `platform_only`, `discount_too_large`, `currency_mismatch`, `amount_too_large`,
         `nothing_to_pay`, `platform_required`, `store_required`, `store_not_possible`, `destination_required`, `window_not_possible`, `window_in_the_past`,
         `window_too_far_ahead`, `window_too_short`, `window_too_long`, `platform_unknown`, `store_unknown`, `resident_unknown`, `resident_required`; or
-        `round_unknown`, `round_mismatch`, `item_not_in_round`; or `unlisted_not_possible`, `declared_value_too_large`; or
+        `round_unknown`, `round_mismatch`, `item_not_in_round`, `entering_not_allowed`, `entering_not_possible`; or `unlisted_not_possible`, `declared_value_too_large`; or
         `own_stores_not_possible`: the quote is not a routed one of a platform that is also a chain; or
         `idempotency_key_reused`.
       content:
@@ -3876,7 +4285,9 @@ components:
         `store_not_payable_online`: that store has no confirmed merchant id, `payment_token_required`, `payment_token_not_possible`. Appliance take-back: `take_back_not_possible`,
         `take_back_line_unknown`, `take_back_more_than_new`, `take_back_new_one_too_cheap`. Quote: `quote_unknown`, `quote_expired`, `quote_not_serviceable`,
         `quote_for_another_basket`, `quote_used`. Test orders: `sandbox_not_possible`: not enabled for this platform, or the outcome is impossible for this
-        order. Rounds: `round_unknown`, `round_mismatch`: the kind, store or window is not the round's, `item_not_in_round`.
+        order. Rounds: `round_unknown`, `round_mismatch`: the kind, store or window is not the round's, `item_not_in_round`, `bag_name_required`,
+        `bag_name_not_possible`, `entering_not_allowed`: the caller is neither the store nor the organiser, `entering_not_possible`: an entered order
+        cannot have this field.
         `slot_full`: the store has sold all places in the time slot, also if the order has a quote.
         Delivery without a quote: `no_courier`, `outside_delivery_hours`, `below_minimum_order`: a quote gives the amount and the alternatives.
         Idempotency: `idempotency_key_reused`.
@@ -4043,6 +4454,8 @@ components:
         place: East gate of Plane Tree Estate
         point: {lat: 31.2304, lng: 121.4737}
         openedAt: '2026-11-22T02:00:00Z'
+    PickupPoint:
+      value: {pickupPointId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b39, storeId: 0199b3a0-0000-7000-8000-00000000000a, name: Plane Tree Estate, point: {lat: 31.2311, lng: 121.4752, datum: wgs84}, shareBasisPoints: 1000, createdAt: '2026-11-01T09:00:00Z'}
     CancelledRound:
       value: {roundId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38, storeId: 0199b3a0-0000-7000-8000-00000000000a, storeName: Corner Shop Nanjing Road, title: Navel oranges from the orchard, skus: ['6901234567892'], state: cancelled, reason: round_cancelled, closesAt: '2026-11-23T12:00:00Z', window: {start: '2026-11-24T09:00:00Z', end: '2026-11-24T11:00:00Z'}, fewestOrders: 20, mostOrders: 100, orders: 17, placesLeft: 0, point: {lat: 31.2304, lng: 121.4737}, openedAt: '2026-11-22T02:00:00Z'}
     Programme:
@@ -4156,6 +4569,7 @@ components:
         storeId: {type: string, format: uuid, description: Counter orders only.}
         onlyStoreId: {type: string, format: uuid, description: 'Routed quotes only. This store is the only candidate, also for the order that uses the quote. Default: the best store.'}
         roundId: {type: string, format: uuid, description: "The round to join. `onlyStoreId` and `window` then default to the round's, and so does the destination of a pickup. Every line must be one of its `skus`, and in stock in full. Default: none."}
+        entered: {type: boolean, description: 'Whether the store, or the organiser of the pickup point, enters it for a buyer without an account. It needs `roundId`. The store is then the buyer, and the order is paid in person. An organiser can enter only pickups. Default: false.'}
         exceptStoreIds: {type: array, maxItems: 20, items: {type: string, format: uuid}, description: 'Routed quotes only. Stores to leave out, such as those that declined the basket; it must not contain `onlyStoreId`. The order that uses the quote goes only to the quoted store. Default: none.'}
         ownStores: {type: boolean, description: 'Routed quotes of a platform that is also a chain. Only the stores of that chain are candidates, also for the order that uses the quote. Default: false.'}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
@@ -4280,6 +4694,8 @@ components:
         onlyStoreId: {type: string, format: uuid, description: 'Routed orders only. This store is the only candidate, and the order is `unfulfilled` if it declines. With a quote, it must be the store of the quote. Default: the store of a quote that named or left out stores, or else any store.'}
         ownStores: {type: boolean, description: 'Routed orders of a platform that is also a chain. Only the stores of that chain get an offer, and the order is `unfulfilled` if none is left. A quote must have been requested with it, and passes it on to its order. Default: false.'}
         roundId: {type: string, format: uuid, description: "The round to join. `onlyStoreId` and `window` then default to the round's, and so does the destination of a pickup. Every line must be one of its `skus`, and in stock in full. Default: none."}
+        entered: {type: boolean, description: 'Whether the store, or the organiser of the pickup point, enters it for a buyer without an account. It needs `roundId`. The store is then the buyer, and the order is paid in person. An organiser can enter only pickups. Default: false.'}
+        bagName: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: 'The name on the bag, such as a flat number and a surname. Required for a pickup at a pickup point. Otherwise only an entered order can have one.'}
         reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The buyer's own reference for the order.}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines:
@@ -4507,7 +4923,7 @@ components:
       required: [service, what]
       properties:
         service: {type: string, description: The service in which the activity is in progress., example: booking-service}
-        what: {type: string, description: 'The kind of activity, such as `order`, `booking`, `pickup` or `cash_refund`; `answer` while the service has not responded.', example: order}
+        what: {type: string, description: 'The kind of activity, such as `order`, `booking`, `pickup`, `pickup_point` or `cash_refund`; `answer` while the service has not responded.', example: order}
         id: {type: string, description: The activity's id in that service.}
         until: {type: string, format: date-time, description: 'When the activity is expected to end, if known.'}
     ResidentExport:
@@ -4592,6 +5008,7 @@ components:
         onlyStoreId: {type: string, format: uuid, description: The only store that may fulfil the order. Absent if any store may.}
         ownStores: {type: boolean, description: "True if only the stores of the platform's own chain may fulfil the order. Otherwise absent."}
         roundId: {type: string, format: uuid, description: 'The round that the order has joined, if any. The order stays `placed` until that round closes.'}
+        entered: {type: boolean, description: 'True if the store or an organiser entered the order, and otherwise absent.'}
         exceptStoreIds: {type: array, items: {type: string, format: uuid}, description: "The stores that the order's quote left out. To find the next store, request a quote without these and `onlyStoreId`. Absent if there are none, and for the store."}
         nextStore: {$ref: '#/components/schemas/NextStore', description: 'Present if the order is `unfulfilled` and another store had all its goods, usually at a higher price. Absent for stores, and for orders of a round or a programme.'}
         quoteId: {type: string, format: uuid, description: 'The quote that the order was placed with, if any.'}
@@ -4784,7 +5201,8 @@ components:
         storeId: {type: string, format: uuid, description: 'The store, whose address `getSeller` returns. Absent if a round is handed out elsewhere.'}
         name: {type: string, description: The name of the store or of the place.}
         secondName: {type: string, description: That name in a second language.}
-        point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of the store. Absent until it has reserved the goods, and if a round is handed out elsewhere.'}
+        point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of the store. Absent until it has reserved the goods. For a round that is handed out elsewhere, the position of its pickup point, if it has one.'}
+        pickupPointId: {type: string, format: uuid, description: 'The pickup point, if the round has one. The buyer collects the bag there by its name.'}
         changedAt: {type: string, format: date-time, description: 'When the order last went to another store, or its store moved. Cancelling is then free. Otherwise absent.'}
     TimelineType:
       type: string
@@ -4912,6 +5330,8 @@ components:
         attemptsLeft: {type: integer, format: int32, minimum: 0, maximum: 5, description: 'The number of attempts left. At 0 the code is locked, and the store or an operator must reissue it.'}
         issuedAt: {type: string, format: date-time, description: When the code was issued.}
         collectBy: {type: string, format: date-time, description: 'The deadline for collecting the order. Only time in which the store is open counts, so it moves if the store changes its hours. Present once the order is ready, or accepted by an unattended store.'}
+        bagName: {type: string, description: 'The name on the bag, for a pickup at a pickup point.'}
+        directions: {type: string, description: 'Where exactly that pickup point has the bags, if known.'}
     PickupCodeIssued:
       type: object
       required: [orderId, attemptsLeft, issuedAt]
@@ -4987,6 +5407,7 @@ components:
         place: {type: string, minLength: 1, maxLength: 120, pattern: '^[\s\S]*\S[\s\S]*$', description: "Where pickup orders are handed out, such as an estate's gate. Default: at the store."}
         secondPlace: {type: string, maxLength: 120, description: '`place` in a second language. Ignored without `place`. Default: none.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: "The location of `place`, within the store's delivery area. Default: the store's location."}
+        pickupPointId: {type: string, format: uuid, description: 'A pickup point of the store. It gives the round its place, position and share, so `place` and `point` must be absent. Default: none.'}
         programmeId: {type: string, format: uuid, description: 'Only members of this programme can join, and their orders are under it. It must list the store and all `skus`. Default: anyone can join.'}
         opensToAllAt: {type: string, format: date-time, description: 'Until this time, only members with `first` can join. It needs `programmeId`, and is at most `closesAt`. Default: no head start.'}
     RoundPostponement:
@@ -5029,6 +5450,7 @@ components:
         place: {type: string, description: Where pickup orders are handed out. Absent if that is the store.}
         secondPlace: {type: string, description: '`place` in a second language, if any.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of `place`, or of the store.'}
+        pickupPointId: {type: string, format: uuid, description: 'The pickup point at which the round is handed out, if any.'}
         programmeId: {type: string, format: uuid, description: The programme whose members alone can join. Absent if anyone can.}
         opensToAllAt: {type: string, format: date-time, description: 'Until this time, only members with `first` can join. Absent if there is no head start.'}
         openedAt: {type: string, format: date-time, description: When the round was opened.}
@@ -5044,7 +5466,8 @@ components:
       properties:
         roundId: {type: string, format: uuid, description: The id of the round.}
         totals: {type: array, items: {$ref: '#/components/schemas/RoundSheetLine'}, description: 'The sum of all bags for each item, sorted by SKU.'}
-        bags: {type: array, items: {$ref: '#/components/schemas/RoundBag'}, description: 'One bag for each order, sorted by number and then by the time of ordering.'}
+        bags: {type: array, items: {$ref: '#/components/schemas/RoundBag'}, description: 'One bag for each order, sorted by name, then by number, and then by the time of ordering.'}
+        dropped: {type: array, items: {$ref: '#/components/schemas/RoundBag'}, description: 'The entered orders that are `cancelled` or `unfulfilled`, because their buyers get no message.'}
     RoundBag:
       type: object
       required: [orderId, state, fulfilment, lines]
@@ -5055,6 +5478,11 @@ components:
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines: {type: array, items: {$ref: '#/components/schemas/RoundSheetLine'}, description: 'The goods as ordered or, after acceptance, as the store supplies them.'}
         due: {$ref: '#/components/schemas/Money', description: The amount that the buyer pays at the pickup. Absent if the store collects nothing.}
+        bagName: {type: string, description: The name on the bag. Only a pickup at a pickup point and an entered order have one.}
+        entered: {type: boolean, description: 'True if the store or the organiser entered the order, and otherwise absent.'}
+        ageRestricted: {type: boolean, description: 'True if the bag has alcohol or tobacco, and otherwise absent.'}
+        missing: {type: array, items: {$ref: '#/components/schemas/RoundSheetLine'}, description: The ordered goods that the store does not supply.}
+        handedOverBy: {type: string, enum: [store, organiser], description: Who handed the bag over by its name. Absent until then.}
     RoundSheetLine:
       type: object
       required: [sku, name, quantity]
@@ -5064,6 +5492,99 @@ components:
         secondName: {type: string, description: 'The name in a second language, if any.'}
         quantity: {type: integer, format: int32, description: 'The number of units, or of portions of an item that is sold by weight.'}
         weightGrams: {type: integer, format: int64, description: The weight of all portions in grams. Present only for an item that is sold by weight.}
+    NewPickupPoint:
+      type: object
+      additionalProperties: false
+      required: [storeId, name, point]
+      properties:
+        storeId: {type: string, format: uuid, description: The store that supplies the point.}
+        name: {type: string, minLength: 1, maxLength: 120, pattern: '^[\s\S]*\S[\s\S]*$', description: 'The public name, such as that of the estate. It must not be a home address.'}
+        secondName: {type: string, maxLength: 120, description: 'The name in a second language. Default: none.'}
+        point: {$ref: '#/components/schemas/GeoPoint', description: "The public position, such as the estate's gate. A round needs it within the store's delivery area."}
+        directions: {type: string, maxLength: 200, description: 'Where exactly the bags are. A buyer reads it with `getPickupCode`, once the round goes ahead. Default: none.'}
+        shareBasisPoints: {type: integer, format: int32, minimum: 0, maximum: 5000, description: "The organiser's share of the store's price, in hundredths of a percent. Default: 0."}
+    PickupPointTerms:
+      type: object
+      additionalProperties: false
+      required: [name, point]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 120, pattern: '^[\s\S]*\S[\s\S]*$', description: 'The public name, such as that of the estate. It must not be a home address.'}
+        secondName: {type: string, maxLength: 120, description: 'The name in a second language. Default: none.'}
+        point: {$ref: '#/components/schemas/GeoPoint', description: "The public position, such as the estate's gate. A round needs it within the store's delivery area."}
+        directions: {type: string, maxLength: 200, description: 'Where exactly the bags are. A buyer reads it with `getPickupCode`, once the round goes ahead. Default: none.'}
+        shareBasisPoints: {type: integer, format: int32, minimum: 0, maximum: 5000, description: "The organiser's share of the store's price, in hundredths of a percent. Default: 0."}
+    PickupPoint:
+      type: object
+      required: [pickupPointId, storeId, name, point, createdAt]
+      properties:
+        pickupPointId: {type: string, format: uuid, description: The id of the pickup point.}
+        storeId: {type: string, format: uuid, description: The store that supplies the point.}
+        name: {type: string, description: The public name.}
+        secondName: {type: string, description: 'The name in a second language, if any.'}
+        point: {$ref: '#/components/schemas/GeoPoint', description: The public position.}
+        directions: {type: string, description: 'Where exactly the bags are, if known. Absent for a former or invited organiser.'}
+        shareBasisPoints: {type: integer, format: int32, description: "The organiser's share in new rounds, in hundredths of a percent. Absent for a former organiser."}
+        organiser: {$ref: '#/components/schemas/Organiser', description: 'The current organiser, if any. Absent for a former or invited one.'}
+        invitedUntil: {type: string, format: date-time, description: 'When the unused invitation expires, if there is one. Absent for residents.'}
+        createdAt: {type: string, format: date-time, description: When the point was created.}
+        retiredAt: {type: string, format: date-time, description: When the point was retired. Absent while it is in use.}
+    PickupPointPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PickupPoint'}, description: The pickup points on this page.}
+        nextCursor: {type: string, description: Absent on the last page.}
+    Organiser:
+      type: object
+      required: [since]
+      properties:
+        name: {type: string, description: The name that the organiser gave. Absent after their erasure.}
+        since: {type: string, format: date-time, description: When they accepted the invitation.}
+        until: {type: string, format: date-time, description: When they left or were removed. Absent for the current organiser.}
+    OrganiserInvitation:
+      type: object
+      required: [token, url, expiresAt]
+      properties:
+        token: {type: string, description: The secret that accepts the invitation.}
+        url: {type: string, description: The link to send. It opens the invitation in the resident's app.}
+        expiresAt: {type: string, format: date-time, description: When the link expires.}
+    OrganiserToken:
+      type: object
+      additionalProperties: false
+      required: [token]
+      properties:
+        token: {type: string, maxLength: 100, pattern: '^[A-Za-z0-9_-]+$', description: The token of the invitation.}
+    OrganiserAcceptance:
+      type: object
+      additionalProperties: false
+      required: [token, name]
+      properties:
+        token: {type: string, maxLength: 100, pattern: '^[A-Za-z0-9_-]+$', description: The token of the invitation.}
+        name: {type: string, minLength: 1, maxLength: 80, pattern: '^[\s\S]*\S[\s\S]*$', description: The name under which the store knows the organiser.}
+        directions: {type: string, maxLength: 200, description: 'Where exactly the bags are. Default: those of the store if the point had no organiser, and otherwise none.'}
+    PickupPointReport:
+      type: object
+      required: [accounts]
+      properties:
+        accounts: {type: array, items: {$ref: '#/components/schemas/OrganiserAccount'}, description: 'One for the current organiser, and one for each former organiser who has figures in the range, newest first.'}
+    OrganiserAccount:
+      type: object
+      required: [organiser, total, days]
+      properties:
+        organiser: {$ref: '#/components/schemas/Organiser', description: Whose account it is.}
+        total: {$ref: '#/components/schemas/OrganiserFigures', description: The sum of the days.}
+        days: {type: array, items: {$ref: '#/components/schemas/OrganiserFigures'}, description: 'The days with a hand-over or a refund, oldest first.'}
+    OrganiserFigures:
+      type: object
+      required: [bags, goods, refunds, share, cashTaken, owedToStore]
+      properties:
+        day: {type: string, format: date, description: The day. Absent in a total.}
+        bags: {type: integer, format: int32, description: The number of bags that were handed over at the point.}
+        goods: {$ref: '#/components/schemas/Money', description: "The store's price of their goods."}
+        refunds: {$ref: '#/components/schemas/Money', description: "The store's price of the goods that were refunded."}
+        share: {$ref: '#/components/schemas/Money', description: "The round's share of `goods` less `refunds`, rounded half up for each day and rate. It can be negative."}
+        cashTaken: {$ref: '#/components/schemas/Money', description: What buyers paid the organiser for the bags that the organiser handed over.}
+        owedToStore: {$ref: '#/components/schemas/Money', description: '`cashTaken` less `share`. If it is negative, the store owes the organiser.'}
     InvoiceDetails:
       type: object
       additionalProperties: false

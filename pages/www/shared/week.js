@@ -29,6 +29,17 @@ const nearestFirst = (rounds, point) =>
   [...rounds].sort((one, other) => distance(point, one.point) - distance(point, other.point));
 
 /**
+ * Keeps only the first of the rounds that a store has opened alike at several pickup points.
+ * @param {import('../types.js').Round[]} rounds
+ */
+function onePerOffer(rounds) {
+  const offers = rounds.map(each =>
+    each.pickupPointId ? each.storeId + each.title + each.window.start : each.roundId,
+  );
+  return rounds.filter((_, at) => offers.indexOf(offers[at] ?? '') === at);
+}
+
+/**
  * Returns the festivals near a point, as items of a `.list`.
  * @param {{lat: number, lng: number}} point
  * @param {(path: string) => any} read
@@ -46,7 +57,9 @@ export function festivalsNear(point, read) {
  * @param {unknown[]} [festivalRows] empty for a page that shows them elsewhere
  */
 export function thisWeek(point, read, festivalRows = festivalsNear(point, read)) {
-  const rounds = nearestFirst(read(allOf(`/v1/rounds?lat=${point.lat}&lng=${point.lng}`))?.items ?? [], point);
+  const rounds = onePerOffer(
+    nearestFirst(read(allOf(`/v1/rounds?lat=${point.lat}&lng=${point.lng}`))?.items ?? [], point),
+  );
   const markets = read(`/v1/markets?lat=${point.lat}&lng=${point.lng}&withinDays=7`)?.items ?? [];
   const events = [...festivalRows, ...markets.map(marketCard)];
   return rounds.length || events.length

@@ -14,6 +14,7 @@ export default {
     history: 'History',
     sales: 'Sales and payouts',
     rounds: 'Group buys',
+    points: 'Pickup points',
     coupons: 'Coupons',
     ratings: 'Ratings and invoices',
     settings: 'Device and account',

@@ -16,6 +16,7 @@ export default {
     history: 'Histórico',
     sales: 'Vendas e pagamentos',
     rounds: 'Compras em grupo',
+    points: 'Pontos de levantamento',
     coupons: 'Cupões',
     ratings: 'Avaliações e faturas',
     settings: 'Dispositivo e conta',

@@ -20,7 +20,7 @@ import { texts } from './texts.js';
 const TABS = /** @type {const} */ ([
   ['orders', 'bell', ['', 'coming', 'history']],
   ['stock', 'shelf', ['stock']],
-  ['deals', 'card', ['rounds', 'coupons']],
+  ['deals', 'card', ['rounds', 'points', 'coupons']],
   ['sales', 'till', ['sales', 'sold', 'ratings']],
   ['settings', 'user', ['settings', 'handling', 'hours', 'store', 'link']],
 ]);
@@ -38,6 +38,7 @@ const state = lazyView(() => import('./state-page.js'));
 const sold = lazyView(() => import('./till/sold.js'));
 const ratings = lazyView(() => import('./ratings/ratings.js'));
 const rounds = lazyView(() => import('./rounds/rounds.js'));
+const points = lazyView(() => import('./points/points.js'));
 const coupons = lazyView(() => import('./coupons/campaigns.js'));
 const counter = lazyView(() => import('./counter.js'));
 const members = lazyView(() => import('./members/members.js'));
@@ -72,7 +73,8 @@ const VIEWS = {
   stock: () => stock(module => module.stock()),
   sales: () => sales(module => module.salesPage()),
   sold: () => sold(module => module.soldPage()),
-  rounds: () => rounds(module => module.roundsPage(currentHash().split('/')[2] ?? '')),
+  rounds: () => rounds(module => module.roundsPage(...currentHash().split('/').slice(2))),
+  points: () => points(module => module.pointsPage(...currentHash().split('/').slice(2))),
   coupons: () => coupons(module => module.campaignsPage()),
   ratings: () => ratings(module => module.ratingsPage()),
   settings: () => settings(module => module.settingsPage()),

@@ -11,6 +11,7 @@ export default {
     history: '历史订单',
     sales: '销售与结算',
     rounds: '团购',
+    points: '自提点',
     coupons: '优惠券',
     ratings: '评价与发票',
     settings: '本机与账号',

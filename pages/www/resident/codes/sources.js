@@ -47,6 +47,8 @@ function orderCode(order) {
     .map(line => line.name && lineNameOf(line))
     .filter(Boolean)
     .join(texts.comma);
+  // A pickup point hands out bags by name.
+  if (order.pickupPlace?.pickupPointId) return undefined;
   if (order.fulfilment === 'pickup') {
     const response = codeResponse(`/v1/orders/${order.orderId}/pickup-code`);
     return (

@@ -10,11 +10,10 @@ import { cachedGet, loadErrorOf } from '../shared/cache.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
 import { openBookingsPath, openOrdersPath, openPickupsPath } from '../shared/under-way.js';
 import { recentOrders, recentOrdersPath } from '../shop/catalogue.js';
+import { programmeLinks } from '../shop/programmes/allowances.js';
 import { byUrgency, openBookingEntries, orderEntry, pickupEntry } from './entries.js';
 import { entryRow } from './rows.js';
 import { texts } from './texts.js';
-
-export { programmeLinks } from '../shop/programmes/allowances.js';
 
 const MAX_ROWS = 2;
 
@@ -99,3 +98,13 @@ export function activityRows(isReserved) {
     ${last && rows.length < MAX_ROWS ? ordersRow(last) : nothing}
   </ul>`;
 }
+
+/** Links to the resident's pickup points and programmes. */
+export const ownLinks = () =>
+  html`${
+    loadStored('organises')
+      ? html`<a class="card row" href="/resident/organiser/"
+          >${icon('people')}<b class="grow">${texts.pickupPoints}</b>${icon('go', 'faint')}</a
+        >`
+      : nothing
+  }${programmeLinks()}`;

@@ -33,4 +33,5 @@ export default {
   weekly: 'Every week',
   datesLeft: count => `Every week, ${count} dates left`,
   moreInOrders: count => `${count} more in Orders`,
+  pickupPoints: 'My pickup points',
 };

@@ -252,7 +252,7 @@ function card() {
     : nothing;
 }
 
-const programmes = () => (me.id ? activity(module => module.programmeLinks()) : nothing);
+const programmes = () => (me.id ? activity(module => module.ownLinks()) : nothing);
 
 /** The goods, and the sections below them. The first row is the last order, unless that loads late. */
 function goods() {

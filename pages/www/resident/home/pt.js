@@ -35,4 +35,5 @@ export default {
   weekly: 'Todas as semanas',
   datesLeft: count => `Semanal, faltam ${count} datas`,
   moreInOrders: count => `Mais ${count} em Encomendas`,
+  pickupPoints: 'Os meus pontos de levantamento',
 };

@@ -31,4 +31,5 @@ export default {
   weekly: '每周',
   datesLeft: (/** @type {number} */ count) => `每周，还有 ${count} 次`,
   moreInOrders: (/** @type {number} */ count) => `还有 ${count} 项，见“订单”`,
+  pickupPoints: '我的自提点',
 };

@@ -4,6 +4,7 @@ import { deviceCard } from '../../shared/device.js';
 import { redraw, html, icon, nothing, modal, showToast } from '../../shared/render.js';
 import { lazyView } from '../../shared/lazy.js';
 import { formatMoney, commonTexts } from '../../shared/i18n.js';
+import { pageOf } from '../../shared/lists.js';
 import { formatPhone } from '../../shared/phone.js';
 import { topDown } from '../../shared/top-down.js';
 import { availableCoupons, myCoupons } from '../coupons/mine.js';
@@ -141,6 +142,7 @@ function entries() {
   const balance = !me.isAgent && canRecycle() ? cachedGet(`/v1/residents/${me.id}/credit`)?.balance : undefined;
   return html`<ul class="card list">
     ${entry('/resident/shop/#/door/me', 'pin', texts.addresses, texts.addressesWhy)}
+    ${!me.isAgent && cachedGet(pageOf('/v1/pickup-points', 1))?.items.length ? entry('/resident/organiser/', 'people', texts.pickupPoints) : nothing}
     ${myCoupons().length ? entry('#/coupons', 'card', texts.coupons, '', String(availableCoupons().length)) : nothing}
     ${
       !me.isAgent && canRecycle()

@@ -143,4 +143,5 @@ export default {
   current: 'Current',
   past: 'Past',
   passedOn: store => `${store} passed it on`,
+  giveName: place => `Give this name at ${place}`,
 };

@@ -143,4 +143,5 @@ export default {
   current: 'Em curso',
   past: 'Anteriores',
   passedOn: store => `${store} passou-a a outra loja`,
+  giveName: place => `Diga este nome em ${place}`,
 };

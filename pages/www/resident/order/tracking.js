@@ -139,7 +139,11 @@ function trackedOrder(id) {
   const next = {
     order,
     entries: cachedGet(allOf(`/v1/orders/${id}/events`))?.items ?? stored?.entries ?? [],
-    code: path ? (cachedGet(path)?.code ?? ((stored?.path ?? path) === path ? (stored?.code ?? '') : '')) : '',
+    code: path
+      ? (cachedGet(path)?.bagName ??
+        cachedGet(path)?.code ??
+        ((stored?.path ?? path) === path ? (stored?.code ?? '') : ''))
+      : '',
     path,
   };
   if (JSON.stringify(next) !== JSON.stringify(stored)) saveStored(storageName, hasEnded(order) && !path ? null : next);
@@ -166,6 +170,16 @@ const amountDue = ({ payment, total }, isAtDoor) =>
       </p>`
     : html`<p class="due row">${icon('till')}<b>${texts.haveReady(formatMoney(total))}</b></p>`;
 
+/**
+ * At a pickup point, the buyer gives a name instead of a code.
+ * @param {Order} order
+ * @param {string} name
+ * @param {string} [directions]
+ */
+const bagPart = (order, name, directions) =>
+  html`<p class="written"><small>${texts.giveName(pickupPlaceName(order))}</small><b class="say">${name}</b></p>
+    ${directions ? html`<p class="row">${icon('pin')}<b class="grow">${directions}</b></p>` : nothing}`;
+
 /** @param {TrackedOrder} tracked */
 const activeCard = ({ order, entries, code, path }) => {
   const isAtDoor = stageOf(order) === 'atDoor';
@@ -182,11 +196,13 @@ const activeCard = ({ order, entries, code, path }) => {
       </header>
       ${!code && pickupPlaceName(order) ? html`<p class="row">${icon('pin')}<b>${pickupPlaceName(order)}</b></p>` : nothing}
       ${
-        code
-          ? html`<p><small>${codeLabel(order)}</small><b class="digits">${formatCode(code)}</b></p>`
-          : me.isAgent
-            ? html`<p class="soft">${texts.codeElsewhere(me.name)}</p>`
-            : nothing
+        code && order.pickupPlace?.pickupPointId
+          ? bagPart(order, code, path && cachedGet(path)?.directions)
+          : code
+            ? html`<p><small>${codeLabel(order)}</small><b class="digits">${formatCode(code)}</b></p>`
+            : me.isAgent
+              ? html`<p class="soft">${texts.codeElsewhere(me.name)}</p>`
+              : nothing
       }
       ${order.payment?.status === 'due' ? amountDue(order, isAtDoor) : nothing}
       ${isAtDoor ? deliveryParts?.waitingNote(order) : nothing}

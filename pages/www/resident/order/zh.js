@@ -142,4 +142,5 @@ export default {
   current: '进行中',
   past: '已结束',
   passedOn: (/** @type {string} */ store) => `${store}已转单`,
+  giveName: (/** @type {string} */ place) => `到${place}报取货名`,
 };

@@ -1,6 +1,7 @@
 /// The shop's checkout, with the round's place and time.
-import { html, icon } from '../../shared/render.js';
+import { html, icon, nothing } from '../../shared/render.js';
 import { placeText, windowText, titleOf } from '../../shared/rounds/round.js';
+import { loadStored, saveStored } from '../offline.js';
 import { goTo, lazyPage } from '../shared/frame.js';
 import { basket, chooseFulfilment } from '../shop/basket.js';
 import { checkView } from '../shop/checkout/check.js';
@@ -20,6 +21,19 @@ const newDoor = lazyPage(() => import('../shop/new-address.js'));
 const row = (picture, text, detail) =>
   html`<li>
     <span class="badge">${icon(picture)}</span><span class="grow"><b>${text}</b><small>${detail}</small></span>
+  </li>`;
+
+const bagNameRow = () =>
+  html`<li>
+    <label class="field grow"
+      >${texts.bagName}<small>${texts.bagNameHint}</small
+      ><input
+        maxlength="40"
+        autocomplete="off"
+        placeholder=${texts.bagNameExample}
+        .value=${loadStored('bag name') ?? ''}
+        @input=${(/** @type {Event & {target: HTMLInputElement}} */ { target }) => saveStored('bag name', target.value)}
+    /></label>
   </li>`;
 
 function pickUp() {
@@ -43,7 +57,7 @@ export function checkoutView(round, step) {
   if (step === 'door') return addressListView();
   if (step === 'payment') return paymentView();
   return checkView({
-    place: row('pin', placeText(round), titleOf(round)),
+    place: html`${row('pin', placeText(round), titleOf(round))}${round.pickupPointId ? bagNameRow() : nothing}`,
     time: row('clock', windowText(round), texts.rules),
   });
 }

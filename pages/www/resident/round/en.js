@@ -9,4 +9,9 @@ export default {
   alreadyJoined: 'You have joined this group buy. To change your goods, cancel your order and order again.',
   yours: 'See your order',
   toRound: 'See the group buy',
+  noRound: 'No group buy is open here now',
+  noRoundWhy: 'This link will open the next one.',
+  bagName: 'Name on your bag',
+  bagNameHint: 'The organiser and the store see it. You collect your bag by this name.',
+  bagNameExample: 'Such as 12-606 Lin',
 };

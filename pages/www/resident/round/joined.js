@@ -12,7 +12,8 @@ const FRESH_FOR = 5000;
 export function joinedPart(order) {
   /** @type {import('../../types.js').Round | undefined} */
   const round = cachedResource(`/v1/rounds/${order.roundId}`, FRESH_FOR);
-  if (!round) return nothing;
+  // A round that goes ahead says nothing about an order that has left it.
+  if (!round || (hasEnded(order) && round.state === 'going_ahead')) return nothing;
   return html`<section class="card round">
     <div class="title">
       <h2>${titleOf(round)}</h2>

@@ -11,4 +11,9 @@ export default {
   alreadyJoined: 'Já aderiu a esta compra em grupo. Para mudar os artigos, cancele a encomenda e encomende de novo.',
   yours: 'Ver a sua encomenda',
   toRound: 'Ver a compra em grupo',
+  noRound: 'Não há compras em grupo abertas aqui',
+  noRoundWhy: 'Esta ligação abrirá a próxima.',
+  bagName: 'Nome no seu saco',
+  bagNameHint: 'Quem organiza e a loja veem-no. Levanta o saco com este nome.',
+  bagNameExample: 'Por exemplo, 3.º Esq. Ana',
 };

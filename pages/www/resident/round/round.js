@@ -33,6 +33,8 @@ const checkout = lazyPage(() => import('./checkout.js'));
 
 const id = encodeURIComponent(new URLSearchParams(location.search).get('id') || '-');
 const path = `/v1/rounds/${id}`;
+const pointId = new URLSearchParams(location.search).get('point');
+const pointLink = lazyPage(() => import('./point.js'));
 
 /**
  * The resident's orders that hold a place in the round.
@@ -108,11 +110,13 @@ function roundPart(round) {
 
 /** @returns {import('../shared/frame.js').View} */
 function view() {
+  if (pointId) return pointLink(module => module.pointView(pointId));
   /** @type {Round | undefined} */
   const round = cachedGet(path);
   const [step = ''] = routeParts();
   scope.point = round?.point;
   scope.hasProgramme = Boolean(round?.programmeId);
+  scope.hasBagNames = Boolean(round?.pickupPointId);
   if (round && step && me.id && mayOrder(round)) return checkout(module => module.checkoutView(round, step));
   return {
     title: roundsTexts.groupBuy,

@@ -6,4 +6,9 @@ export default {
   alreadyJoined: '您已参加本次团购。如需更换商品，请先取消订单再重新下单。',
   yours: '查看我的订单',
   toRound: '查看团购',
+  noRound: '这里暂时没有团购',
+  noRoundWhy: '下一期开团后，打开这个链接即可参加。',
+  bagName: '取货名',
+  bagNameHint: '团长和门店可以看到，取货时报这个名字。',
+  bagNameExample: '例如 12-606 林',
 };

@@ -93,7 +93,7 @@ export const supplyOf = line => (line && plan.supplies.get(lineKey(line))) ?? {}
  * The round or vending machine that the cart belongs to, if any. Each has its own cart, and `point` is its pickup place.
  * `storeId` is the store whose page is open, which shares the shop's cart. `hasProgramme` is set for a round with a
  * programme of its own.
- * @type {{roundId: string, machineId: string, storeId: string, hasProgramme?: boolean, point?: {lat: number, lng: number}}}
+ * @type {{roundId: string, machineId: string, storeId: string, hasProgramme?: boolean, hasBagNames?: boolean, point?: {lat: number, lng: number}}}
  */
 export const scope = { roundId: '', machineId: '', storeId: '' };
 

@@ -41,7 +41,7 @@ export const fulfilmentSwitch = () =>
           /** @type {const} */ (['delivery', 'pickup']).map(
             each =>
               html` <button aria-pressed=${String(basket.fulfilment === each)} @click=${() => chooseFulfilment(each)}>
-                ${texts[each]}
+                ${each === 'pickup' && scope.roundId ? texts.roundPickup : texts[each]}
               </button>`,
           )
         }

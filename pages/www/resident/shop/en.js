@@ -91,6 +91,7 @@ export default {
   fulfilment: 'Delivery or pickup',
   delivery: 'Delivery',
   pickup: 'Pickup',
+  roundPickup: 'Pickup',
   pickUpInstead: 'Pick up instead',
   checkOut: 'Check out',
   logInFirst: 'Log in to check out',

@@ -93,6 +93,7 @@ export default {
   fulfilment: 'Entrega ou levantamento',
   delivery: 'Entrega',
   pickup: 'Levantamento',
+  roundPickup: 'Levantamento',
   pickUpInstead: 'Levantar na loja',
   checkOut: 'Finalizar',
   logInFirst: 'Entre para finalizar a compra',

@@ -86,6 +86,7 @@ export default {
   fulfilment: '配送方式',
   delivery: '配送到家',
   pickup: '到店自提',
+  roundPickup: '自提',
   pickUpInstead: '改为自提',
   checkOut: '去结算',
   logInFirst: '登录后即可结算',

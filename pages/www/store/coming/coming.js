@@ -4,9 +4,10 @@ import { dialogView, openFormDialog } from '../../shared/forms.js';
 import { itemPicture } from '../../shared/goods.js';
 import { commonTexts, formatDay, formatMoney, formatTime, localDate } from '../../shared/i18n.js';
 import { fetchAll } from '../../shared/lists.js';
-import { polled, startPolling } from '../../shared/polling.js';
+import { inLanguage } from '../../shared/names.js';
+import { cachedResource, polled, startPolling } from '../../shared/polling.js';
 import { html, icon, nothing, redraw } from '../../shared/render.js';
-import { loadingNote } from '../../shared/statement/parts.js';
+import { LONG_CACHE_MS, loadingNote } from '../../shared/statement/parts.js';
 import { weight } from '../../shared/weights.js';
 import { pieces } from '../offers.js';
 import { itemOf, lineName, storeState } from '../store-state.js';
@@ -74,10 +75,18 @@ const orderRow = order =>
     ><button class="plain" @click=${() => decline(order)}>${texts.decline}</button>
   </li>`;
 
+/** @param {ComingOrder} order */
+function placeOf({ roundId }) {
+  /** @type {import('../../types.js').Round | undefined} */
+  const round = cachedResource(`/v1/rounds/${roundId}`, LONG_CACHE_MS);
+  return inLanguage(round?.place, round?.secondPlace);
+}
+
 /** @param {Group} orders */
 const roundRow = orders =>
   html`<li>
-    <span class="grow"><b>${namesOf(orders)}</b><small>${texts.round}</small></span
+    <span class="grow"
+      ><b>${namesOf(orders)}</b><small>${[texts.round, placeOf(orders[0])].filter(Boolean).join(' · ')}</small></span
     ><a class="button" href="#/rounds/${orders[0].roundId}">${texts.sheet}</a><b>${totalOf(orders)}</b>
   </li>`;
 
@@ -111,6 +120,7 @@ function neededCard(orders) {
       })}
     </ul>
     <button @click=${() => globalThis.print()}>${texts.print}</button>
+    ${orders.some(order => order.roundId) ? html`<a class="button" href="#/rounds/day/${dayOf(orders[0])}">${texts.byPlace}</a>` : nothing}
   </section>`;
 }
 

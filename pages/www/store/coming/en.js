@@ -25,4 +25,5 @@ export default {
   affectedMeans:
     'If you save, they go to another store or are cancelled free of charge. Their group buys are cancelled.',
   saveAndCancel: 'Save and cancel them',
+  byPlace: 'Group buys by place',
 };

@@ -27,4 +27,5 @@ export default {
   affectedMeans:
     'Se guardar, passam para outra loja ou são canceladas sem custos. As suas compras coletivas são canceladas.',
   saveAndCancel: 'Guardar e cancelá-las',
+  byPlace: 'Compras em grupo por local',
 };

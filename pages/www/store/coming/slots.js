@@ -5,12 +5,13 @@ import { formatTime } from '../../shared/i18n.js';
 /** @typedef {[ComingOrder, ...ComingOrder[]]} Group */
 
 /**
- * @param {ComingOrder[]} orders
- * @param {(order: ComingOrder) => string} keyOf
- * @returns {Group[]} in the order of their first members
+ * @template T
+ * @param {T[]} orders
+ * @param {(order: T) => string} keyOf
+ * @returns {[T, ...T[]][]} in the order of their first members
  */
 export function groupsOf(orders, keyOf) {
-  /** @type {Map<string, Group>} */
+  /** @type {Map<string, [T, ...T[]]>} */
   const groups = new Map();
   for (const order of orders) {
     const group = groups.get(keyOf(order));

@@ -20,4 +20,5 @@ export default {
   affected: (/** @type {number} */ count) => `${count} 个预订单不在新的营业时间内`,
   affectedMeans: '保存后，这些订单会转派其他门店或免费取消，相关团购会取消。',
   saveAndCancel: '保存并取消这些订单',
+  byPlace: '按自提点分拣',
 };

@@ -51,4 +51,16 @@ export default {
   cancelRound: 'Cancel group buy',
   cancelRoundMeans:
     'Every order that has not been handed over is cancelled and refunded in full, as the store’s fault. This cannot be undone.',
+  points: 'Pickup points',
+  pointsHint: 'Each ticked point gets its own group buy, with its own minimum and maximum.',
+  allPoints: count => `All ${count} points`,
+  openedAt: count => `Group buys opened: ${count}.`,
+  outOfReach: 'Outside your delivery area. Move the point, or untick it.',
+  openedBefore: 'An earlier attempt has already opened it, with the earlier details.',
+  atPoints: (points, orders) => `${points} pickup points · ${orders} ${orders === 1 ? 'order' : 'orders'}`,
+  ofDay: day => `Group buys on ${day}`,
+  bagCount: count => `${count} ${count === 1 ? 'bag' : 'bags'}`,
+  printAll: 'Print all',
+  byName: 'Hand over by name',
+  toSheet: 'Packing sheet',
 };

@@ -7,14 +7,16 @@ import { redraw, html, icon, live, nothing } from '../../shared/render.js';
 import { pricePerWeight, weight } from '../../shared/weights.js';
 import { localTime, localDate, addDays, formatMoney, errorMessage, commonTexts } from '../../shared/i18n.js';
 import { itemName, searchItems } from '../goods/search.js';
+
 import { sellingPrice } from '../special/price.js';
 import { itemOf, storeState, ensureItemsLoaded } from '../store-state.js';
+import { openAtPoints, pointsPart, ticked } from './at-points.js';
 import { roundList } from './list.js';
 import { texts } from './texts.js';
 import { instant, windowOf } from './times.js';
 
 /** @typedef {import('../../types.js').Round} Round */
-/** @typedef {{skus: string[], point?: Round['point'], fields: Record<string, string>}} Draft */
+/** @typedef {{skus: string[], point?: Round['point'], points?: import('./at-points.js').Ticked, fields: Record<string, string>}} Draft */
 
 const DAY = 86_400_000;
 const WEEK = 7;
@@ -40,21 +42,23 @@ const blank = () => ({
 /**
  * Copies an earlier round to the same weekdays if they are soon enough, or else to the next possible days.
  * @param {Round} round
+ * @param {Round[]} alike the rounds whose pickup points to tick
  * @returns {Draft}
  */
-function sameAs(round) {
+function sameAs(round, alike) {
   const { title, skus, point, place = '', closesAt, window, fewestOrders, mostOrders, ordersPerResident = 1 } = round;
   const soonest = Math.max(1, Math.ceil((now() - Date.parse(closesAt)) / DAY));
   const weekly = Math.ceil(soonest / WEEK) * WEEK;
   const days = Date.parse(window.end) + weekly * DAY < now() + WEEK * DAY ? weekly : soonest;
   return {
     skus,
-    point,
+    point: round.pickupPointId ? undefined : point,
+    points: ticked(alike.flatMap(each => each.pickupPointId ?? [])),
     fields: {
       title,
-      place,
+      place: round.pickupPointId ? '' : place,
       secondTitle: round.secondTitle ?? '',
-      secondPlace: round.secondPlace ?? '',
+      secondPlace: (!round.pickupPointId && round.secondPlace) || '',
       closesOn: addDays(localDate(closesAt), days),
       closesAt: localTime(closesAt),
       day: addDays(localDate(window.start), days),
@@ -73,9 +77,9 @@ const draft = () => loadDraft(draftKey()) ?? blank();
 let search = '';
 let error = '';
 
-/** @param {Round} [round] an earlier round to copy */
-export function openRoundForm(round) {
-  saveDraft(draftKey(), round ? sameAs(round) : null);
+/** @param {Round[]} rounds earlier rounds to copy, which differ only in their pickup points */
+export function openRoundForm(...rounds) {
+  saveDraft(draftKey(), rounds[0] ? sameAs(rounds[0], rounds) : null);
   error = '';
   location.hash = '#/rounds/new';
 }
@@ -96,12 +100,12 @@ function submit(event) {
     most,
     perResident,
   } = formValuesOf(event);
-  const { skus, point } = draft();
+  const { skus, point, points = {} } = draft();
   runAction('round', async () => {
     error = skus.length ? '' : texts.chooseItems;
     if (error) return;
     try {
-      const round = await requestWithRetry('POST', '/v1/rounds', {
+      const terms = {
         storeId: storeState.id,
         title,
         secondTitle: secondTitle || undefined,
@@ -111,11 +115,20 @@ function submit(event) {
         fewestOrders: Number(fewest),
         mostOrders: Number(most),
         ordersPerResident: Number(perResident),
-        ...(place && { place, secondPlace: secondPlace || undefined, point }),
-      });
-      saveDraft(draftKey(), null);
+      };
+      let next = `day/${day}`;
+      if (Object.keys(points).length) error = await openAtPoints(terms, points, tickPoints);
+      else
+        next = (
+          await requestWithRetry('POST', '/v1/rounds', {
+            ...terms,
+            ...(place && { place, secondPlace: secondPlace || undefined, point }),
+          })
+        ).roundId;
       roundList().reload();
-      location.replace(`#/rounds/${round.roundId}`);
+      if (error) return;
+      saveDraft(draftKey(), null);
+      location.replace(`#/rounds/${next}`);
     } catch (failure) {
       error = errorMessage(failure);
     }
@@ -132,6 +145,12 @@ function onInput({ target: { name, value } }) {
       point: name === 'place' ? undefined : before.point,
       fields: { ...before.fields, [name]: value },
     });
+}
+
+/** @param {import('./at-points.js').Ticked} points */
+function tickPoints(points) {
+  saveDraft(draftKey(), { ...draft(), points });
+  redraw();
 }
 
 /** @param {string[]} skus */
@@ -205,7 +224,7 @@ function itemsPart() {
 
 export function formPage() {
   ensureItemsLoaded();
-  const { fields } = draft();
+  const { fields, points = {} } = draft();
   const field = (/** @type {import('../../shared/forms.js').Field} */ each) =>
     formField({ ...each, value: fields[each.name] ?? '' });
   const count = /** @type {const} */ ({ kind: 'number', min: 1, max: MOST_ORDERS });
@@ -236,8 +255,8 @@ export function formPage() {
         })}
       </div>
       ${field({ name: 'perResident', label: texts.perResident, hint: texts.perResidentHint, ...count })}
-      ${field({ name: 'place', label: texts.place, hint: texts.placeHint, max: 120, isOptional: true })}
-      ${secondNameFields('secondPlace', 120).map(field)}
+      ${pointsPart(points, tickPoints)}
+      ${Object.keys(points).length ? nothing : [field({ name: 'place', label: texts.place, hint: texts.placeHint, max: 120, isOptional: true }), ...secondNameFields('secondPlace', 120).map(field)]}
       <p class="soft">${texts.cannotEdit}</p>
       <p class="wrong" role="alert">${error ? html`${icon('warn')}${error}` : nothing}</p>
       <button class="go big" ?disabled=${isRunning('round')}>

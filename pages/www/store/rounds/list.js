@@ -5,4 +5,4 @@ import { storeState } from '../store-state.js';
 
 const lists = pagedBy((/** @type {import('../../types.js').Round} */ round) => round.roundId);
 
-export const roundList = () => lists(pageOf(`/v1/rounds?storeId=${storeState.id}`, 20));
+export const roundList = () => lists(pageOf(`/v1/rounds?storeId=${storeState.id}`, 100));

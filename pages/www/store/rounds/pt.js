@@ -53,4 +53,16 @@ export default {
   cancelRound: 'Cancelar a compra',
   cancelRoundMeans:
     'Todas as encomendas por entregar são canceladas e reembolsadas na totalidade, por responsabilidade da loja. Não pode ser desfeito.',
+  points: 'Pontos de levantamento',
+  pointsHint: 'Cada ponto assinalado tem a sua compra em grupo, com mínimo e máximo próprios.',
+  allPoints: count => `Todos os ${count} pontos`,
+  openedAt: count => `Compras em grupo abertas: ${count}.`,
+  outOfReach: 'Fora da área de entrega. Mova o ponto, ou desmarque-o.',
+  openedBefore: 'Uma tentativa anterior já a abriu, com os dados anteriores.',
+  atPoints: (points, orders) => `${points} pontos · ${orders} ${orders === 1 ? 'encomenda' : 'encomendas'}`,
+  ofDay: day => `Compras em grupo de ${day}`,
+  bagCount: count => `${count} ${count === 1 ? 'saco' : 'sacos'}`,
+  printAll: 'Imprimir tudo',
+  byName: 'Entregar por nome',
+  toSheet: 'Folha de preparação',
 };

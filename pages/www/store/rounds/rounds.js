@@ -1,8 +1,12 @@
-/// The store's group buys: their list, the form for a new one (`#/rounds/new`), and each one's sheet (`#/rounds/ID`).
+/// The store's group buys: their list, the form for a new one (`#/rounds/new`), each one's sheet (`#/rounds/ID`), and
+/// those of one day (`#/rounds/day/DATE`).
 import { html, icon, nothing } from '../../shared/render.js';
 import { startPolling } from '../../shared/polling.js';
 import { closingChip, placeText, progress, windowText, titleOf } from '../../shared/rounds/round.js';
 import { loadingNote } from '../../shared/statement/parts.js';
+import { localDate } from '../../shared/i18n.js';
+import { groupsOf } from '../coming/slots.js';
+import { dayPage } from './day.js';
 import { openRoundForm, formPage } from './form.js';
 import { roundList } from './list.js';
 import { sheetPage } from './sheet.js';
@@ -27,15 +31,39 @@ const card = round =>
     ${progress(round)}</a
   >`;
 
+/**
+ * The rounds that were opened alike at several pickup points share one card.
+ * @param {[import('../../types.js').Round, ...import('../../types.js').Round[]]} rounds
+ */
+const offerCard = ([first, ...others]) =>
+  others.length
+    ? html`<a class="card round" href="#/rounds/day/${localDate(first.window.start)}"
+        ><div class="title">
+          <h2>${titleOf(first)}</h2>
+          ${closingChip(first)}
+        </div>
+        <p class="soft">${windowText(first)}</p>
+        <b
+          >${texts.atPoints(
+            others.length + 1,
+            others.reduce((sum, round) => sum + round.orders, first.orders),
+          )}</b
+        ></a
+      >`
+    : card(first);
+
 function listPage() {
   const { source, items, more } = roundList();
   return html`<main class="narrow">
     <button class="go" @click=${() => openRoundForm()}>${icon('plus')}${texts.open}</button>
     ${loadingNote(source)}${
       source.value && !items.length ? html`<p class="card soft">${texts.none}</p>` : nothing
-    }${items.map(card)}${more}
+    }${groupsOf(items, round => (round.pickupPointId ? round.title + round.window.start : round.roundId)).map(offerCard)}${more}
   </main>`;
 }
 
-/** @param {string} id */
-export const roundsPage = id => (id === 'new' ? formPage() : id ? sheetPage(id) : listPage());
+/** @param {string[]} route */
+export function roundsPage(...[id = '', view = '']) {
+  if (id === 'day' && Date.parse(view)) return dayPage(view);
+  return id === 'new' ? formPage() : id ? sheetPage(id, view) : listPage();
+}

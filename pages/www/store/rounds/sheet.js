@@ -1,10 +1,14 @@
 /// One round: its progress and link, what the store can do, and the packing sheet.
-import { requestJson, requestWithRetry, now, sendRequest } from '../../shared/api.js';
+import { requestWithRetry, now, sendRequest } from '../../shared/api.js';
 import { download } from '../../shared/csv.js';
 import { openFormDialog, runAction, dialogView } from '../../shared/forms.js';
 import { html, icon, nothing } from '../../shared/render.js';
-import { polledByKey } from '../../shared/polling.js';
+import { bagsView } from '../../shared/organising/bags.js';
+import { enterView } from '../../shared/organising/enter.js';
+import { roundWithSheet } from '../../shared/organising/sheet.js';
+import { texts as organisingTexts } from '../../shared/organising/texts.js';
 import {
+  canJoin,
   closingChip,
   isOpen,
   placeText,
@@ -25,30 +29,31 @@ import { texts } from './texts.js';
 /** @typedef {import('../../types.js').Round} Round */
 /** @typedef {import('../../types.js').RoundSheet} Sheet */
 
-const sources = polledByKey(
-  id =>
-    /** @type {Promise<[Round, Sheet]>} */ (
-      Promise.all([requestJson('GET', `/v1/rounds/${id}`), requestJson('GET', `/v1/rounds/${id}/sheet`)])
-    ),
-  5,
-);
-
 /** @param {Round} round */
-const reload = ({ roundId }) => Promise.all([sources(roundId).reload(), roundList().reload()]);
+const reload = ({ roundId }) => Promise.all([roundWithSheet(roundId).reload(), roundList().reload()]);
 
 /**
- * @param {Round} round
- * @param {number} count
+ * Offers to mark the accepted bags of these rounds as ready, if there are any.
+ * @param {[Round, Sheet][]} rounds
+ * @param {() => Promise<unknown>} reloadAll
  */
-const askAllReady = (round, count) =>
-  openFormDialog({
-    title: texts.allReady,
-    button: texts.allReady,
-    successText: texts.marked,
-    text: () => html`<p>${texts.allReadyMeans(count)}</p>`,
-    run: () =>
-      requestWithRetry('POST', `/v1/stores/${storeState.id}/rounds/${round.roundId}/ready`).then(() => reload(round)),
-  });
+export function allReadyButton(rounds, reloadAll) {
+  const toPack = (/** @type {[Round, Sheet]} */ [, { bags }]) => bags.filter(bag => bag.state === 'accepted');
+  const count = rounds.flatMap(toPack).length;
+  const ask = () =>
+    openFormDialog({
+      title: texts.allReady,
+      button: texts.allReady,
+      successText: texts.marked,
+      text: () => html`<p>${texts.allReadyMeans(count)}</p>`,
+      async run() {
+        for (const [{ roundId }] of rounds.filter(each => toPack(each).length))
+          await requestWithRetry('POST', `/v1/stores/${storeState.id}/rounds/${roundId}/ready`);
+        await reloadAll();
+      },
+    });
+  return count ? html`<button class="go" @click=${ask}>${icon('check')}${texts.allReady}</button>` : nothing;
+}
 
 /** @param {Round} round */
 const askToCancel = round =>
@@ -76,15 +81,14 @@ const saveCsv = ({ roundId, window }) =>
  * @param {Round} round
  * @param {Sheet} sheet
  */
-function actions(round, { bags }) {
-  const toPack = bags.filter(bag => bag.state === 'accepted').length;
+function actions(round, sheet) {
+  const { bags } = sheet;
+  const hasNames = [...bags, ...(sheet.dropped ?? [])].some(bag => bag.bagName);
   const canChange = round.state !== 'cancelled' && Date.parse(round.window.end) > now();
   return html`<div class="row wrap on-screen">
-    ${
-      toPack
-        ? html`<button class="go" @click=${() => askAllReady(round, toPack)}>${icon('check')}${texts.allReady}</button>`
-        : nothing
-    }
+    ${allReadyButton([[round, sheet]], () => reload(round))}
+    ${storeState.servesOrders && hasNames ? html`<a class="button" href="#/rounds/${round.roundId}/bags">${texts.byName}</a>` : nothing}
+    ${storeState.servesOrders && canJoin(round) ? html`<a class="button" href="#/rounds/${round.roundId}/enter">${organisingTexts.enterOrders}</a>` : nothing}
     ${isOpen(round) ? shareButton(round) : nothing}
     ${
       bags.length
@@ -103,10 +107,12 @@ function actions(round, { bags }) {
 }
 
 /** @param {Sheet['bags'][number]} bag */
-const bagRow = ({ number, state, fulfilment, lines, due }) =>
+const bagRow = ({ number, bagName, state, fulfilment, lines, due }) =>
   html`<tr>
     <th scope="row">${number ? `#${number}` : '–'}</th>
-    <td>${lines.map(line => html`<span class="line">${lineName(line)} ×&nbsp;<b>${amountOf(line)}</b></span>`)}</td>
+    <td>
+      ${bagName ? html`<b class="line">${bagName}</b>` : nothing}${lines.map(line => html`<span class="line">${lineName(line)} ×&nbsp;<b>${amountOf(line)}</b></span>`)}
+    </td>
     <td>
       ${texts.ways[fulfilment]}${due ? html`<b class="line">${texts.collect(formatMoney(due))}</b>` : nothing}<small
         >${/** @type {Record<string, string>} */ (texts.states)[state]}</small
@@ -114,29 +120,33 @@ const bagRow = ({ number, state, fulfilment, lines, due }) =>
     </td>
   </tr>`;
 
+/** @param {Sheet['totals']} totals */
+export const totalsCard = totals =>
+  html`<section class="card totals">
+    <h2>${texts.totals}</h2>
+    <table>
+      <thead>
+        <tr>
+          <th>${texts.item}</th>
+          <th class="n">${texts.amount}</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${totals.map(
+          line =>
+            html`<tr>
+              <td>${lineName(line)}<small>${line.sku}</small></td>
+              <td class="n"><b>${amountOf(line)}</b></td>
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+  </section>`;
+
 /** @param {Sheet} sheet */
-const tables = ({ totals, bags }) =>
+export const tables = ({ totals, bags }) =>
   bags.length
-    ? html` <section class="card totals">
-          <h2>${texts.totals}</h2>
-          <table>
-            <thead>
-              <tr>
-                <th>${texts.item}</th>
-                <th class="n">${texts.amount}</th>
-              </tr>
-            </thead>
-            <tbody>
-              ${totals.map(
-                line =>
-                  html`<tr>
-                    <td>${lineName(line)}<small>${line.sku}</small></td>
-                    <td class="n"><b>${amountOf(line)}</b></td>
-                  </tr>`,
-              )}
-            </tbody>
-          </table>
-        </section>
+    ? html` ${totalsCard(totals)}
         <section class="card bags">
           <h2>${texts.bags} · ${bags.length}</h2>
           <table>
@@ -176,12 +186,27 @@ const content = (round, sheet) =>
     </section>
     ${round.state === 'cancelled' && !sheet.bags.length ? nothing : tables(sheet)}`;
 
-/** @param {string} id */
-export function sheetPage(id) {
+/**
+ * @param {string} view `enter` or `bags`
+ * @param {Round} round
+ * @param {Sheet} sheet
+ */
+const byName = (view, round, sheet) =>
+  html`<div class="title">
+      <h2>${titleOf(round)}<small>${windowText(round)} · ${placeText(round)}</small></h2>
+      <a href="#/rounds/${round.roundId}">${texts.toSheet}</a>
+    </div>
+    ${view === 'enter' ? enterView(round, sheet) : bagsView(round, sheet, true)}`;
+
+/**
+ * @param {string} id
+ * @param {string} view
+ */
+export function sheetPage(id, view) {
   ensureItemsLoaded();
-  const source = sources(id);
+  const source = roundWithSheet(id);
   return html`<main class="narrow packing">
-      ${loadingNote(source)}${source.value ? content(...source.value) : nothing}
+      ${loadingNote(source)}${!source.value ? nothing : view ? byName(view, ...source.value) : content(...source.value)}
     </main>
     ${dialogView()}`;
 }

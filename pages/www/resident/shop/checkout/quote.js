@@ -304,6 +304,7 @@ async function submitOrder() {
             recipient: { name: address.name, phone: address.phone, note },
           }
         : { destination: { point: orderPoint() }, recipient: ownContact() }),
+      bagName: (scope.hasBagNames && !isDelivery && loadStored('bag name')?.trim()) || undefined,
       ...(basket.invoice ? { invoice: basket.invoice } : {}),
       ...(quote.ageRestricted ? { ageConfirmed: basket.isAgeConfirmed } : {}),
       ...(isDelivery && isPrepaid() && basket.isLeft && !quote.ageRestricted ? { unreachable: 'leave_at_door' } : {}),

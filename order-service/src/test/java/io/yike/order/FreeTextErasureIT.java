@@ -80,6 +80,7 @@ class FreeTextErasureIT extends ProgrammeJourney {
                 "reason",
                 markers.text("adjustOrder.reason"));
         expect(201, retrying.post(order + "/adjustments", adjustment));
+        organise(resident, markers);
         markers.assertAllStored();
 
         expect(201, buyer.post("/v1/erasures", Map.of("residentId", residentId)));
@@ -96,6 +97,34 @@ class FreeTextErasureIT extends ProgrammeJourney {
         expect(201, asOperator().post(order + "/adjustments", adjustment));
         typedTexts.eraseLeftovers();
         markers.assertAllErased();
+    }
+
+    /// Has the resident organise a pickup point, and collect a bag of their own there.
+    private void organise(Caller resident, ErasureMarkers markers) {
+        String point = api.as(store)
+                .post("/v1/pickup-points", with(newPoint(), "directions", markers.text("createPickupPoint.directions")))
+                .header("Location");
+        markers.noteStored();
+        api.as(resident)
+                .post(
+                        point + "/acceptance",
+                        Map.of(
+                                "token",
+                                invitationTo(point),
+                                "name",
+                                markers.text("acceptOrganiserInvitation.name"),
+                                "directions",
+                                markers.text("acceptOrganiserInvitation.directions")));
+        markers.noteStored();
+        api.as(resident)
+                .withHeader("If-Match", "\"2\"")
+                .put(
+                        point,
+                        with(without(newPoint(), "storeId"), "directions", markers.text("editPickupPoint.directions")));
+        UUID roundId = openRound(newRoundAt(point));
+        UUID orderId = packed(resident, bag(roundId, markers.text("placeOrder.bagName")));
+        expect(204, api.as(resident).post("/v1/rounds/" + roundId + "/bags/" + orderId + "/hand-over"));
+        expect(200, api.as(store).post("/v1/rounds/" + roundId + "/cancel"));
     }
 
     private static Map<String, Object> order(ErasureMarkers markers) {

@@ -561,7 +561,91 @@ class OrderAccessIT extends CouponJourney {
                 .on("getRound")
                 .asThePublic(() -> by(resident).get(round()));
         walk.on("createQuote").free("roundId", "anyone may join a round");
+        points(walk, Role.STORE, store);
+        points(walk, Role.OPERATOR, operator);
+        organisedPoints(walk, Role.RESIDENT, resident);
+        bags(walk, Role.STORE, store);
+        bags(walk, Role.RESIDENT, resident);
+        Supplier<String> atHerPoint = () -> "/v1/rounds/" + openRound(newRoundAt(organisedBy(resident, point())));
+        walk.on("getRoundSheet")
+                .as(Role.RESIDENT, () -> by(resident).get(atHerPoint.get() + "/sheet"))
+                .on("exportRoundSheet")
+                .as(Role.RESIDENT, () -> by(resident).get(atHerPoint.get() + "/sheet-export"))
+                .on("listPickupPoints")
+                .as(
+                        Role.RESIDENT,
+                        () -> by(resident)
+                                .get("/v1/pickup-points")
+                                .shows(organisedBy(resident, point()).replaceFirst(".*/", "")))
+                .on("findOrganiserInvitation")
+                .as(Role.RESIDENT, () -> {
+                    String point = point();
+                    return by(resident).post(point + "/invitation-lookups", Map.of("token", invitationTo(point)));
+                })
+                .on("acceptOrganiserInvitation")
+                .as(Role.RESIDENT, () -> {
+                    String point = point();
+                    return by(resident)
+                            .post(point + "/acceptance", Map.of("token", invitationTo(point), "name", "Chen"));
+                });
+        walk.on("listRounds").free("pickupPointId", "every round is public");
+        walk.on("openRound").free("pickupPointId", "OrganisersIT tries another store's point");
         walk.on("placeOrder").free("roundId", "anyone may join a round");
+    }
+
+    private void points(AccessWalk walk, Role role, Caller caller) {
+        organisedPoints(walk, role, caller);
+        walk.on("createPickupPoint")
+                .as(role, () -> {
+                    OwnersCall call = by(caller).post("/v1/pickup-points", newPoint());
+                    return role == Role.OPERATOR ? call : call.naming("storeId", NEXT_STORE);
+                })
+                .on("listPickupPoints")
+                .as(role, () -> {
+                    OwnersCall call =
+                            by(caller).get("/v1/pickup-points?storeId=" + STORE).shows(point().replaceFirst(".*/", ""));
+                    return role == Role.OPERATOR ? call : call.naming("storeId", NEXT_STORE, pointOfNextStore());
+                })
+                .on("retirePickupPoint")
+                .as(role, () -> by(caller).delete(point()))
+                .on("inviteOrganiser")
+                .as(role, () -> by(caller).post(point() + "/invitation"));
+    }
+
+    private UUID pointOfNextStore() {
+        return UUID.fromString(
+                created(api.as(nextStore).post("/v1/pickup-points", with(newPoint(), "storeId", NEXT_STORE)))
+                        .text("/pickupPointId"));
+    }
+
+    private void organisedPoints(AccessWalk walk, Role role, Caller caller) {
+        Supplier<String> hers = () -> organisedBy(resident, point());
+        walk.on("getPickupPoint")
+                .as(role, () -> by(caller).get(hers.get()))
+                .on("editPickupPoint")
+                .as(
+                        role,
+                        () -> by(caller)
+                                .put(hers.get(), with(without(newPoint(), "storeId"), "directions", "The shed"))
+                                .withHeader("If-Match", "\"2\""))
+                .on("removeOrganiser")
+                .as(role, () -> by(caller).delete(hers.get() + "/organiser"))
+                .on("getPickupPointReport")
+                .as(role, () -> by(caller).get(hers.get() + "/report" + thisWeek()));
+    }
+
+    private void bags(AccessWalk walk, Role role, Caller caller) {
+        Supplier<String> packed = () -> {
+            UUID roundId = openRound(newRoundAt(organisedBy(resident, point())));
+            UUID orderId = acceptedOf(resident, entered(roundId, "Wang"));
+            reportPacked(orderId);
+            published.await("order.ready.v1", orderId);
+            return "/v1/rounds/" + roundId + "/bags/" + orderId;
+        };
+        walk.on("handOverBag")
+                .as(role, () -> by(caller).post(packed.get() + "/hand-over"))
+                .on("cancelEnteredOrder")
+                .as(role, () -> by(caller).post(packed.get() + "/cancel"));
     }
 
     private void organisers(AccessWalk walk, Role role, Caller caller) {
@@ -918,6 +1002,8 @@ class OrderAccessIT extends CouponJourney {
                 .withQueryParam("cursor", equalTo("next"))
                 .willReturn(okJson("{\"items\": [{\"id\": \"%s\"}]}".formatted(STORE))));
         organisers(walk, Role.CHAIN, chain);
+        points(walk, Role.CHAIN, chain);
+        bags(walk, Role.CHAIN, chain);
         campaignOrganisers(walk, Role.CHAIN, chain);
         String account = "/v1/accounts/" + SHOP;
         walk.on("listOrders")

@@ -5,6 +5,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.security.Caller;
 import io.yike.kit.testing.ApiResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,10 @@ abstract class RoundJourney extends MoneyJourney {
 
     @BeforeEach
     void theStoreSellsTeaAndWater() {
+        stores.stubFor(get(urlPathEqualTo("/v1/sellers/" + NEXT_STORE))
+                .willReturn(okJson(
+                        "{\"storeId\": \"%s\", \"name\": \"Kiosk\", \"point\": {\"lat\": 31.23, \"lng\": 121.47}}"
+                                .formatted(NEXT_STORE))));
         stores.stubFor(get(urlPathEqualTo("/v1/sellers/" + STORE)).willReturn(okJson("""
                 {"storeId": "%s", "name": "Corner shop", "secondName": "街角小店",
                  "point": {"lat": 31.2310, "lng": 121.4740}}
@@ -65,6 +70,60 @@ abstract class RoundJourney extends MoneyJourney {
                 window(
                         clock.instant().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS),
                         Duration.ofMinutes(10)));
+    }
+
+    protected static Map<String, Object> newPoint() {
+        return Map.of(
+                "storeId",
+                STORE,
+                "name",
+                "Plane Tree Estate",
+                "point",
+                Map.of("lat", 31.25, "lng", 121.49),
+                "shareBasisPoints",
+                1000);
+    }
+
+    /// Returns the path of a new pickup point.
+    protected String point() {
+        ApiResponse created = api.as(store).post("/v1/pickup-points", newPoint());
+        assertThat(created.status()).as(created.body()).isEqualTo(201);
+        return created.header("Location");
+    }
+
+    protected String invitationTo(String point) {
+        return api.as(store).post(point + "/invitation").text("/token");
+    }
+
+    /// Makes the resident the organiser, and returns the point.
+    protected String organisedBy(Caller resident, String point) {
+        ApiResponse accepted = api.as(resident)
+                .post(
+                        point + "/acceptance",
+                        Map.of(
+                                "token",
+                                invitationTo(point),
+                                "name",
+                                "Chen Hong",
+                                "directions",
+                                "Building 12, flat 101"));
+        assertThat(accepted.status()).as(accepted.body()).isEqualTo(200);
+        return point;
+    }
+
+    protected Map<String, Object> newRoundAt(String point) {
+        return with(without(newRound(1, 20), "place"), "pickupPointId", point.substring(point.lastIndexOf('/') + 1));
+    }
+
+    /// Returns a pickup in a round for 25.00 in cash.
+    protected static Map<String, Object> bag(UUID roundId, String name) {
+        Map<String, Object> order = with(basket(), "fulfilment", "pickup");
+        order.putAll(Map.of("roundId", roundId, "bagName", name, "payment", Map.of("method", "cash")));
+        return order;
+    }
+
+    protected static Map<String, Object> entered(UUID roundId, String name) {
+        return with(bag(roundId, name), "entered", true);
     }
 
     protected UUID openRound(Map<String, Object> round) {

@@ -35,12 +35,14 @@ public final class Players {
 
     public static final String RESIDENT_LOGIN = "resident";
     public static final String AGENT = "agent";
+    public static final String ORGANISER = "organiser";
     public static final String KEEPER = "keeper";
     public static final String CLERK = "clerk";
     public static final String COURIER = "courier";
     public static final String CREW = "crew";
 
     public static final Name RESIDENT = new Name("林夏", "Lin Xia");
+    public static final Name ORGANISER_NAME = new Name("陈红", "Chen Hong");
     public static final Name KEEPER_NAME = new Name("吴建国", "Wu Jianguo");
     private static final int ROOM = 301;
     private static final double A_FEW_STREETS_METRES = 250;
@@ -166,6 +168,15 @@ public final class Players {
                         new Name("周敏", "Zhou Min").local(),
                         RoleJson.AGENT,
                         null),
+                player(
+                        ORGANISER,
+                        "%s, who organises her estate's group buys".formatted(ORGANISER_NAME.en()),
+                        "/resident/organiser/",
+                        ORGANISER_NAME.local(),
+                        RoleJson.RESIDENT,
+                        "resident:"
+                                + UUID.nameUUIDFromBytes(
+                                        ("organiser " + district.seed()).getBytes(StandardCharsets.UTF_8))),
                 player(
                         CLERK,
                         "the clerk of %s: each time you open it, a neighbour orders something"

@@ -100,6 +100,7 @@ final class PlatformRoutes {
                             "/v1/tracking-lookups",
                             "/v1/ratings/**",
                             "/v1/rounds/**",
+                            "/v1/pickup-points/**",
                             "/v1/invoice-requests",
                             "/v1/settlements/**",
                             "/v1/joint-settlements/**",

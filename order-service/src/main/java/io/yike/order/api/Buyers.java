@@ -10,6 +10,7 @@ import io.yike.mandates.Mandates;
 import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.PricedBy;
 import io.yike.order.quoting.domain.RequestedBasket;
+import io.yike.order.rounds.RoundRequests;
 import io.yike.order.wire.ChainStores;
 import io.yike.order.wire.Wire;
 import java.util.Set;
@@ -23,8 +24,10 @@ class Buyers {
 
     private final Mandates mandates;
     private final ChainStores chainStores;
+    private final RoundRequests rounds;
 
-    Buyers(Mandates mandates, ChainStores chainStores) {
+    Buyers(Mandates mandates, ChainStores chainStores, RoundRequests rounds) {
+        this.rounds = rounds;
         this.chainStores = chainStores;
         this.mandates = mandates;
     }
@@ -32,9 +35,9 @@ class Buyers {
     /// Returns whose prices the caller pays.
     ///
     /// @param kind null for a routed order
-    static PricedBy pricedBy(Caller caller, @Nullable KindJson kind) {
-        boolean counter = kind == KindJson.COUNTER;
-        return !counter && caller.has(Role.PLATFORM) ? PricedBy.PLATFORM : PricedBy.STORE;
+    static PricedBy pricedBy(Caller caller, @Nullable KindJson kind, @Nullable Boolean entered) {
+        boolean isStoresOwn = kind == KindJson.COUNTER || Boolean.TRUE.equals(entered);
+        return !isStoresOwn && caller.has(Role.PLATFORM) ? PricedBy.PLATFORM : PricedBy.STORE;
     }
 
     /// Returns the buyer. Do not call it in a transaction, because it checks a named resident's mandate with
@@ -45,7 +48,18 @@ class Buyers {
     /// @throws ProblemException 403 if the caller's role cannot buy this kind of order; 422 if the caller does not
     ///     act for the named party
     /// @throws ServiceUnavailable if the mandate cannot be checked
-    Buyer of(Caller caller, RequestedBasket requested, @Nullable UUID platformId, @Nullable UUID residentId) {
+    Buyer of(
+            Caller caller,
+            RequestedBasket requested,
+            @Nullable UUID platformId,
+            @Nullable UUID residentId,
+            @Nullable Boolean entered) {
+        if (Boolean.TRUE.equals(entered)) {
+            if (platformId != null || residentId != null) {
+                throw RoundRequests.notPossibleIfEntered(platformId == null ? "residentId" : "platformId");
+            }
+            return rounds.buyerOfEntered(chainStores.expand(caller), requested);
+        }
         UUID counter = requested.storeId();
         Caller acting = counter == null ? caller : chainStores.expandFor(counter, caller);
         Buyer buyer = requestedBuyer(mandates.actingForIfHeld(residentId, acting), requested, platformId, residentId);

@@ -12,11 +12,12 @@ import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.wire.Wire;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Decides who may cancel an order for which reason, and who is at fault. The buyer is at fault for a buyer's reason,
-/// and the store for a store's reason. A store that withdraws its own counter order is at fault too, so the customer
-/// pays nothing. Only an operator can name another party.
+/// and the store for a store's reason. A store that withdraws its own counter order or entered order is at fault too,
+/// so the customer pays nothing. Only an operator can name another party.
 final class CancellationRules {
 
     private CancellationRules() {}
@@ -52,7 +53,8 @@ final class CancellationRules {
             case CHANGED_MIND, ORDERED_BY_MISTAKE, WRONG_ADDRESS, TOO_SLOW -> true;
             case ITEM_SOLD_OUT, STORE_CLOSED, STORE_TOO_BUSY, OTHER, ROUND_TOO_SMALL, ROUND_CANCELLED -> false;
         };
-        boolean isCounter = order.takenAt() != null && caller.is(Role.STORE, order.takenAt());
+        UUID buyingStoreId = order.buyingStoreId();
+        boolean isCounter = buyingStoreId != null && caller.is(Role.STORE, buyingStoreId);
         if (!isCounter && !(buyersReason ? OrderAccess.isBuyer(order, caller) : isAcceptingStore(order, caller))) {
             throw Wire.refused("reason_not_possible", "The caller cannot use this cancellation reason", "reason");
         }

@@ -39,7 +39,7 @@ final class OrderForms {
     static BasketRules.BasketInput basketInput(Caller caller, PlaceOrderRequestJson request) {
         var destination = request.getDestination();
         return Baskets.input(
-                Buyers.pricedBy(caller, request.getKind()),
+                Buyers.pricedBy(caller, request.getKind(), request.getEntered()),
                 request.getKind(),
                 request.getFulfilment(),
                 request.getStoreId(),

@@ -16,6 +16,7 @@ import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.ordering.Decisions;
 import io.yike.order.ordering.OrderAccess;
+import io.yike.order.ordering.OrderContacts;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.Collecting;
@@ -29,8 +30,11 @@ import io.yike.order.pickup.PickupCode;
 import io.yike.order.pickup.PickupCodes;
 import io.yike.order.pickup.ReissuePickupCode;
 import io.yike.order.quoting.domain.Fulfilment;
+import io.yike.order.rounds.PickupPoints;
 import io.yike.order.wire.ChainStores;
 import io.yike.order.wire.Wire;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.springframework.http.ResponseEntity;
@@ -50,6 +54,8 @@ class PickupController implements PickupApi {
     private final CurrentCaller currentCaller;
     private final OrderSettings settings;
     private final ChainStores chainStores;
+    private final PickupPoints points;
+    private final OrderContacts contacts;
 
     PickupController(
             CollectOrder collectOrder,
@@ -62,7 +68,11 @@ class PickupController implements PickupApi {
             Idempotency idempotency,
             CurrentCaller currentCaller,
             OrderSettings settings,
-            ChainStores chainStores) {
+            ChainStores chainStores,
+            PickupPoints points,
+            OrderContacts contacts) {
+        this.points = points;
+        this.contacts = contacts;
         this.chainStores = chainStores;
         this.collectOrder = collectOrder;
         this.reissuePickupCode = reissuePickupCode;
@@ -87,6 +97,10 @@ class PickupController implements PickupApi {
                 .map(ready -> Collecting.deadline(order, ready, settings.waits().pickup()))
                 .map(WireValues::time)
                 .ifPresent(view::collectBy);
+        Optional.ofNullable(order.agreement().pickupPointId())
+                .flatMap(points::find)
+                .ifPresent(point -> view.directions(point.terms().directions())
+                        .bagName(contacts.bagNames(List.of(orderId)).get(orderId)));
         return ResponseEntity.ok(view);
     }
 

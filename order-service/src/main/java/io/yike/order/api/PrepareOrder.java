@@ -4,6 +4,7 @@ import io.yike.contracts.order.model.PlaceOrderRequestJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.problem.ServiceUnavailable;
+import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
 import io.yike.order.coupons.CouponRequest;
@@ -104,7 +105,8 @@ class PrepareOrder {
             RequestedBasket checked = BasketProblems.requireValid(checkBasket.check(rounds.of(
                     barcodes.resolve(input, request.getRoundId(), request.getProgrammeId(), request.getCard()),
                     request.getRoundId())));
-            Buyer buyer = buyers.of(caller, checked, request.getPlatformId(), request.getResidentId());
+            Buyer buyer =
+                    buyers.of(caller, checked, request.getPlatformId(), request.getResidentId(), request.getEntered());
             RequestedBasket requested = checked.withinChain(Buyers.ownChain(caller, buyer, request.getOwnStores()));
             boolean handedOver = isHandedOver(request, requested);
             ProgrammeRequest programme = programmes.of(
@@ -194,7 +196,9 @@ class PrepareOrder {
         }
         UUID roundId = request.getRoundId();
         if (roundId != null) {
-            options.add(rounds.option(roundId));
+            options.add(rounds.option(roundId, Stripped.optional(request.getBagName())));
+        } else if (request.getBagName() != null) {
+            throw RoundRequests.bagNameNotPossible();
         }
         LockerDrop.Choice locker = LockerViews.choice(request.getLocker());
         if (locker != null) {

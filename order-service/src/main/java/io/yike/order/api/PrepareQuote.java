@@ -59,7 +59,7 @@ class PrepareQuote {
     Supplier<Quote> prepare(Caller caller, QuoteRequestJson request) {
         try {
             var input = Baskets.input(
-                    Buyers.pricedBy(caller, request.getKind()),
+                    Buyers.pricedBy(caller, request.getKind(), request.getEntered()),
                     request.getKind(),
                     request.getFulfilment(),
                     request.getStoreId(),
@@ -73,7 +73,8 @@ class PrepareQuote {
             RequestedBasket checked = BasketProblems.requireValid(checkBasket.check(rounds.of(
                     barcodes.resolve(input, request.getRoundId(), request.getProgrammeId(), request.getCard()),
                     request.getRoundId())));
-            Buyer buyer = buyers.of(caller, checked, request.getPlatformId(), request.getResidentId());
+            Buyer buyer =
+                    buyers.of(caller, checked, request.getPlatformId(), request.getResidentId(), request.getEntered());
             RequestedBasket limited = checked.withinChain(Buyers.ownChain(caller, buyer, request.getOwnStores()));
             RequestedBasket requested = Boolean.TRUE.equals(request.getPrepaid()) && limited.storeId() == null
                     ? limited.paidInAdvance()

@@ -36,7 +36,7 @@ public class CouponRequests {
         if (request.couponId() != null && buyer.role() != Buyer.Role.RESIDENT) {
             throw CouponProblems.refused(CouponRefusal.UNKNOWN, "couponId");
         }
-        if (request.code() != null && buyer.role() != Buyer.Role.STORE) {
+        if (request.code() != null && basket.kind() != Kind.COUNTER) {
             throw CouponProblems.refused(CouponRefusal.UNKNOWN, "couponCode");
         }
         if (isUnderProgramme) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -26,6 +27,7 @@ public class EraseResident {
     private final Ids ids;
     private final Clock clock;
     private final TypedTexts typedTexts;
+    private final OrganiserData organiserData;
 
     EraseResident(
             Erasures erasures,
@@ -33,7 +35,9 @@ public class EraseResident {
             Deadlines deadlines,
             Ids ids,
             Clock clock,
-            TypedTexts typedTexts) {
+            TypedTexts typedTexts,
+            OrganiserData organiserData) {
+        this.organiserData = organiserData;
         this.erasures = erasures;
         this.clients = clients;
         this.deadlines = deadlines;
@@ -56,7 +60,10 @@ public class EraseResident {
     /// Adds the effects in this service.
     public ErasureEffects allEffects(UUID residentId, ErasureEffects remoteEffects) {
         return new ErasureEffects(
-                        erasures.openOrders(residentId, remoteEffects.linkedOrders()),
+                        Stream.concat(
+                                        erasures.openOrders(residentId, remoteEffects.linkedOrders()).stream(),
+                                        organiserData.pointsInUse(residentId, clock.instant()).stream())
+                                .toList(),
                         List.of(),
                         new Losses(0, 0, erasures.uncollectedCashRefunds(residentId)))
                 .plus(remoteEffects);
@@ -83,6 +90,7 @@ public class EraseResident {
 
     private Erasure startOrWait(Erasure erasure, ErasureEffects remoteEffects) {
         Instant now = clock.instant();
+        organiserData.lockPoints(erasure.residentId());
         Erasure next = erasure.after(allEffects(erasure.residentId(), remoteEffects), now);
         if (next.state() instanceof State.Begun) {
             erasures.link(next.residentId(), remoteEffects.linkedOrders());
@@ -91,6 +99,7 @@ public class EraseResident {
         String deadline = next.id().toString();
         if (next.state() instanceof State.Begun) {
             erasures.erasePersonalData(next.residentId());
+            organiserData.erase(next.residentId(), now);
             typedTexts.eraseOfOrders(erasures.ordersOf(next.residentId()));
             deadlines.clear(RecheckErasure.KIND, deadline);
         } else {

@@ -42,7 +42,7 @@ public class Erasures {
     }
 
     /// Serialises the erasures of this resident until the transaction ends.
-    void lock(UUID residentId) {
+    public void lock(UUID residentId) {
         jdbc.sql("select pg_advisory_xact_lock(hashtextextended('erasure ' || :resident, 0))")
                 .param("resident", residentId.toString())
                 .query((_, _) -> "")
@@ -132,7 +132,7 @@ public class Erasures {
         jdbc.sql("""
                 update order_contact
                 set recipient_name = null, recipient_phone = null, recipient_note = null, address = null,
-                    payer_name = null, payer_phone = null
+                    payer_name = null, payer_phone = null, bag_name = null
                 where order_id = any(:orders)
                 """).param("orders", ids).update();
         jdbc.sql("""

@@ -40,7 +40,7 @@ public class ExportResident {
                             'paidBy', o.pay_by, 'reference', o.reference,
                             'place', json_build_object('lat', o.latitude, 'lng', o.longitude), 'address', c.address,
                             'recipientName', c.recipient_name, 'recipientPhone', c.recipient_phone,
-                            'note', c.recipient_note, 'payerName', c.payer_name, 'payerPhone', c.payer_phone,
+                            'note', c.recipient_note, 'payerName', c.payer_name, 'payerPhone', c.payer_phone, 'bagName', c.bag_name,
                             'lines', (
                                 select json_agg(json_build_object('sku', l.sku, 'name', l.name,
                                     'quantity', l.quantity, 'unitPrice', l.unit_price) order by l.line)
@@ -97,6 +97,17 @@ public class ExportResident {
                                 from coupon_use u where u.coupon_id = k.id))) order by k.taken_at)
                         from coupon k join campaign c on c.id = k.campaign_id
                         where k.resident_id = :resident), '[]'),
+                    'pickupPoints', coalesce((
+                        select json_agg(json_strip_nulls(json_build_object(
+                            'pickupPoint', p.name, 'storeId', p.store_id, 'name', g.name, 'since', g.since,
+                            'until', g.until, 'directions', case when g.until is null then p.directions end,
+                            'entries', (
+                                select json_agg(json_build_object('day', e.day, 'refund', e.is_refund,
+                                    'storePrice', e.store_price, 'shareBasisPoints', e.share_basis_points,
+                                    'cashTaken', e.cash_taken) order by e.posted_at)
+                                from organiser_entry e where e.organiser_id = g.id))) order by g.since)
+                        from organiser g join pickup_point p on p.id = g.pickup_point_id
+                        where g.resident_id = :resident), '[]'),
                     'erasures', coalesce((
                         select json_agg(json_build_object('erasureId', e.id, 'requestedAt', e.requested_at,
                             'state', e.state) order by e.requested_at)

@@ -27,7 +27,7 @@ public class RecipientReadings {
         jdbc.sql("""
                 insert into recipient_reading (order_id, reader, read_at)
                 select o.id, :reader, :at from orders o join order_contact c on c.order_id = o.id
-                where o.resident_id = :resident and num_nonnulls(c.recipient_name, c.payer_name, c.address) > 0
+                where o.resident_id = :resident and num_nonnulls(c.recipient_name, c.payer_name, c.address, c.bag_name) > 0
                 """)
                 .param("resident", residentId)
                 .param("reader", reader)

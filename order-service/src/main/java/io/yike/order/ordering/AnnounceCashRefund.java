@@ -23,7 +23,7 @@ class AnnounceCashRefund {
     /// Publishes nothing if a platform took the money itself, because it also makes the refund.
     void announce(Order order, CashRefund refund) {
         UUID residentId = order.buyer().residentId();
-        if (residentId == null || (!order.payBy().isAtTheDoor() && order.takenAt() == null)) {
+        if (residentId == null || (!order.payBy().isAtTheDoor() && order.buyingStoreId() == null)) {
             return;
         }
         var event = new RefundDue(

@@ -104,7 +104,8 @@ final class Announcements {
             case OrderEvent.Completed completed ->
                 new Payload(
                         OrderCompleted.TYPE,
-                        new OrderCompleted(id, completed.storeId(), money(completed.total()), completed.at()));
+                        new OrderCompleted(id, completed.storeId(), money(completed.total()), completed.at())
+                                .pickupPointId(order.agreement().pickupPointId()));
             case OrderEvent.Cancelled cancelled -> new Payload(OrderCancelled.TYPE, cancelled(order, cancelled));
             case OrderEvent.Unfulfilled unfulfilled ->
                 new Payload(

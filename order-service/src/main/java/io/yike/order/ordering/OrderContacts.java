@@ -30,7 +30,7 @@ public class OrderContacts {
         jdbc.sql("""
                 update order_contact
                 set recipient_name = null, recipient_phone = null, recipient_note = null, address = null,
-                    payer_name = null, payer_phone = null
+                    payer_name = null, payer_phone = null, bag_name = null
                 where order_id = :id
                 """).param("id", id).update();
         jdbc.sql("update refund_claim set note = null, photo_ids = '{}' where order_id = :id")
@@ -116,6 +116,39 @@ public class OrderContacts {
                 .param("ids", ids.toArray(UUID[]::new))
                 .param("reader", reader)
                 .param("at", WireValues.timeOrNull(at))
+                .update();
+    }
+
+    /// Stores the name on a new order's bag. It is no part of [Contacts], so that no ticket or stored response has it.
+    public void addBagName(UUID id, String name) {
+        jdbc.sql("update order_contact set bag_name = :name where order_id = :id")
+                .param("id", id)
+                .param("name", name)
+                .update();
+    }
+
+    /// Returns the names on these orders' bags. An order without one is absent.
+    public Map<UUID, String> bagNames(Collection<UUID> ids) {
+        return jdbc
+                .sql("select order_id, bag_name from order_contact where order_id = any(:ids) and bag_name is not null")
+                .param("ids", ids.toArray(UUID[]::new))
+                .query(Row.to(row -> Map.entry(row.uuid("order_id"), row.text("bag_name"))))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// Like [#logRead], but at most once an hour for a reader and an order, because a page polls its list of bags.
+    public void logRepeatedRead(Collection<UUID> ids, String reader, Instant at) {
+        jdbc.sql("""
+                        insert into recipient_reading (order_id, reader, read_at)
+                        select wanted, :reader, :at from unnest(:ids) wanted
+                        where not exists (select from recipient_reading
+                            where order_id = wanted and reader = :reader and read_at > :at::timestamptz - interval '1 hour')
+                        """)
+                .param("ids", ids.toArray(UUID[]::new))
+                .param("reader", reader)
+                .param("at", Row.utc(at))
                 .update();
     }
 

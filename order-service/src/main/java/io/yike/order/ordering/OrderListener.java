@@ -16,6 +16,7 @@ public interface OrderListener {
         TAKE_BACK,
         PROGRAMME,
         COUPON,
+        PICKUP_POINT,
         LOST_GOODS,
         TAX,
         DEDUCTION

@@ -12,7 +12,7 @@ public final class OrderParties {
     private OrderParties() {}
 
     public static @Nullable UUID storeId(Order order) {
-        return order.state().findStoreId().orElse(order.takenAt());
+        return order.state().findStoreId().orElse(order.buyingStoreId());
     }
 
     public static String store(Order order) {

@@ -115,12 +115,13 @@ final class OrderRows {
         Agreement agreement = row.findText("agreement")
                 .map(json -> Rows.read(json, Agreement.class))
                 .orElse(Agreement.EMPTY);
+        Kind kind = WireValues.constant(Kind.class, row.text("kind"));
         return new Order(
                 row.uuid("id"),
-                WireValues.constant(Kind.class, row.text("kind")),
+                kind,
                 WireValues.constant(Fulfilment.class, row.text("fulfilment")),
                 buyer(row, agreement),
-                row.findUuid("taken_at").orElse(null),
+                kind == Kind.COUNTER ? row.uuid("taken_at") : null,
                 Arrays.stream(Rows.read(row.text("lines"), LineRow[].class))
                         .map(line -> line.toLine(currency))
                         .toList(),
@@ -146,7 +147,7 @@ final class OrderRows {
     }
 
     /// Reads the buyer from a row. Under a programme, the row names the office, so that it can list the order like
-    /// any platform. The real buyer is then the member, or the store that took the order at its counter.
+    /// any platform. The real buyer is then the member, or the store that took or entered the order.
     private static Buyer buyer(Row row, Agreement agreement) throws SQLException {
         UUID residentId = row.findUuid("resident_id").orElse(null);
         if (agreement.programme() == null) {
@@ -234,7 +235,7 @@ final class OrderRows {
                 WireValues.wireValue(platformId == null ? order.buyer().role() : Buyer.Role.PLATFORM));
         columns.put("buyerId", platformId == null ? order.buyer().id() : platformId);
         columns.put("residentId", order.buyer().residentId());
-        columns.put("takenAt", order.takenAt());
+        columns.put("takenAt", order.buyingStoreId());
         columns.put("goodsTotal", order.goodsTotal().amount());
         columns.put("deliveryFee", order.deliveryFee().amount());
         columns.put("currency", order.goodsTotal().currency());

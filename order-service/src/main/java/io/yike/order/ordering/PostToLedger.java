@@ -184,7 +184,8 @@ public class PostToLedger {
         Money tariff = terms == null ? order.deliveryFee() : terms.deliveryTariff();
         Money charged = Charge.of(order).deliveryFee();
         boolean isPaidByCity = tariff.isGreaterThan(charged) && order.buyer().platformId() == null;
-        boolean isUnpaid = isPaidByCity && (order.takenAt() != null || staffOrders.isByStaffOf(storeId, order.id()));
+        boolean isUnpaid =
+                isPaidByCity && (order.buyingStoreId() != null || staffOrders.isByStaffOf(storeId, order.id()));
         return new Trip(courierId, null, isUnpaid ? charged : tariff, zero(order), cash, storeId);
     }
 

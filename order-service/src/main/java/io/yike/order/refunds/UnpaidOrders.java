@@ -54,7 +54,6 @@ public class UnpaidOrders {
     public OrderOption option() {
         return (order, _) -> {
             if (order.buyer().role() == Buyer.Role.RESIDENT
-                    && order.takenAt() == null
                     && order.payBy().isAtTheDoor()
                     && !debts.of(OrderParties.buyer(order)).isEmpty()) {
                 throw Wire.refused(

@@ -32,13 +32,21 @@ public class ChangeRound {
 
     private final Rounds rounds;
     private final Deadlines deadlines;
+    private final PickupPoints points;
 
-    ChangeRound(Rounds rounds, Deadlines deadlines) {
+    ChangeRound(Rounds rounds, Deadlines deadlines, PickupPoints points) {
+        this.points = points;
         this.rounds = rounds;
         this.deadlines = deadlines;
     }
 
+    /// @throws ProblemException 422 if the round's pickup point has just been retired
     public Round open(UUID id, RoundTerms terms, Instant now) {
+        UUID pointId = terms.pickupPointId();
+        if (pointId != null) {
+            points.lockShared(pointId);
+            var _ = points.getInUse(pointId, terms.storeId());
+        }
         Round round = Round.opened(id, terms, now);
         rounds.add(round);
         deadlines.set(CLOSING, id.toString(), terms.closesAt());

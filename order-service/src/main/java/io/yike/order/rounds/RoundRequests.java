@@ -3,18 +3,22 @@ package io.yike.order.rounds;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.security.Caller;
 import io.yike.kit.wire.WireValues;
+import io.yike.order.ordering.OrderContacts;
 import io.yike.order.ordering.OrderDraft;
 import io.yike.order.ordering.OrderOption;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.PickupPlace;
 import io.yike.order.programmes.ProgrammeRequests;
 import io.yike.order.quoting.domain.BasketRules.BasketInput;
+import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.RequestedBasket;
 import io.yike.order.quoting.domain.StoreChoice;
 import io.yike.order.quoting.domain.Window;
+import io.yike.order.rounds.domain.BagHandler;
 import io.yike.order.rounds.domain.JoinRefusal;
 import io.yike.order.rounds.domain.Round;
 import io.yike.order.rounds.domain.RoundTerms;
@@ -22,6 +26,7 @@ import io.yike.order.wire.Wire;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -31,9 +36,13 @@ import org.springframework.stereotype.Component;
 public class RoundRequests {
 
     private final Rounds rounds;
+    private final RoundBags bags;
+    private final OrderContacts contacts;
     private final Clock clock;
 
-    RoundRequests(Rounds rounds, Clock clock) {
+    RoundRequests(Rounds rounds, RoundBags bags, OrderContacts contacts, Clock clock) {
+        this.bags = bags;
+        this.contacts = contacts;
         this.rounds = rounds;
         this.clock = clock;
     }
@@ -89,6 +98,38 @@ public class RoundRequests {
         return input.windowStart() == null || sameWindow ? null : "window";
     }
 
+    /// Returns the buyer of an entered order, which is the round's store. A chain must be expanded.
+    ///
+    /// @throws ProblemException 422 unless the caller is that store, or its organiser and the order a pickup
+    public Buyer buyerOfEntered(Caller caller, RequestedBasket basket) {
+        Round round = Optional.ofNullable(basket.stores().roundId())
+                .flatMap(rounds::find)
+                .orElseThrow(() -> notPossibleIfEntered("roundId"));
+        BagHandler handler = bags.findHandler(round, caller)
+                .orElseThrow(() -> Wire.refused(
+                        "entering_not_allowed",
+                        "Only the round's store or its organiser can enter an order",
+                        "entered"));
+        if (handler == BagHandler.ORGANISER && basket.fulfilment() != Fulfilment.PICKUP) {
+            throw notPossibleIfEntered("fulfilment");
+        }
+        return new Buyer(Buyer.Role.STORE, round.terms().storeId(), null);
+    }
+
+    public static ProblemException notPossibleIfEntered(String field) {
+        return Wire.refused(
+                "entering_not_possible",
+                "An entered order is in a round, for a buyer without an account, and paid in person",
+                field);
+    }
+
+    public static ProblemException bagNameNotPossible() {
+        return Wire.refused(
+                "bag_name_not_possible",
+                "Only a pickup at a pickup point and an entered order have a bag name",
+                "bagName");
+    }
+
     /// Returns the programme that applies to a basket. A round's programme applies without being named.
     ///
     /// @param requestedId the programme that the request names; null for none
@@ -107,13 +148,27 @@ public class RoundRequests {
     }
 
     /// Returns the option that locks the round, checks that it has a free place, and adds the new order to it.
-    public OrderOption option(UUID roundId) {
+    ///
+    /// @param bagName null if the request has none
+    public OrderOption option(UUID roundId, @Nullable String bagName) {
         return new OrderOption() {
             private @Nullable OrderDraft checked;
 
             @Override
             public void check(OrderDraft draft) {
                 checked = draft;
+                boolean isEntered = draft.buyer().role() == Buyer.Role.STORE;
+                boolean isAtPoint = draft.basket().fulfilment() == Fulfilment.PICKUP
+                        && rounds.find(roundId).orElseThrow().terms().atPoint() != null;
+                if (isEntered && !draft.payBy().isAtTheDoor()) {
+                    throw notPossibleIfEntered("payment.method");
+                }
+                if (isAtPoint && bagName == null) {
+                    throw Wire.refused("bag_name_required", "A pickup at a pickup point needs a bag name", "bagName");
+                }
+                if (!isAtPoint && !isEntered && bagName != null) {
+                    throw bagNameNotPossible();
+                }
             }
 
             @Override
@@ -134,13 +189,21 @@ public class RoundRequests {
             @Override
             public void store(Order order, Instant now) {
                 rounds.join(roundId, order.id());
+                if (bagName != null) {
+                    contacts.addBagName(order.id(), bagName);
+                }
             }
         };
     }
 
-    /// A round's own place gets no point, because the round's point defaults to the store's.
+    /// A place that is no pickup point gets no position, because the round's point defaults to the store's.
     private static PickupPlace placeOf(RoundTerms terms) {
         String place = terms.place();
+        UUID pointId = terms.pickupPointId();
+        if (pointId != null) {
+            return PickupPlace.atPoint(
+                    pointId, Objects.requireNonNull(place), terms.secondNames().place(), terms.point());
+        }
         return place == null
                 ? PickupPlace.first(
                         terms.storeId(), terms.storeName(), terms.secondNames().storeName(), terms.point())

@@ -52,13 +52,16 @@ public class Rounds {
     void add(Round round) {
         RoundTerms terms = round.terms();
         Instant opensToAllAt = terms.opensToAllAt();
+        RoundTerms.AtPoint atPoint = terms.atPoint();
         jdbc.sql("""
                 insert into round (id, store_id, store_name, title, items, closes_at, window_start, window_end,
                     fewest_orders, most_orders, place, latitude, longitude, opened_at, state, programme_id,
-                    opens_to_all_at, orders_per_resident, store_second_name, second_title, second_place)
+                    opens_to_all_at, orders_per_resident, store_second_name, second_title, second_place,
+                            pickup_point_id, share_basis_points)
                 values (:id, :storeId, :storeName, :title, :items::jsonb, :closesAt, :start, :end,
                     :fewest, :most, :place, :latitude, :longitude, :openedAt, 'open', :programmeId,
-                    :opensToAllAt, :ordersPerResident, :storeSecondName, :secondTitle, :secondPlace)
+                    :opensToAllAt, :ordersPerResident, :storeSecondName, :secondTitle, :secondPlace,
+                            :pickupPointId, :share)
                 """)
                 .param("id", round.id())
                 .param("storeId", terms.storeId())
@@ -79,6 +82,8 @@ public class Rounds {
                 .param("storeSecondName", terms.secondNames().storeName())
                 .param("secondTitle", terms.secondNames().title())
                 .param("secondPlace", terms.secondNames().place())
+                .param("pickupPointId", terms.pickupPointId())
+                .param("share", atPoint == null ? null : atPoint.shareBasisPoints())
                 .param("openedAt", Row.utc(round.openedAt()))
                 .update();
     }
@@ -171,29 +176,43 @@ public class Rounds {
                 .list();
     }
 
-    /// Lists all rounds of a store or a programme, or else the open rounds of all stores, newest first.
+    /// Each null field matches all rounds. Without a store, programme or pickup point, only open rounds match.
     ///
-    /// @param near null for anywhere
-    public List<Round> list(
+    /// @param from the earliest start of the window
+    /// @param until the window starts before this time
+    public record Filter(
             @Nullable UUID storeId,
             @Nullable UUID programmeId,
+            @Nullable UUID pickupPointId,
             @Nullable Coordinate near,
-            @Nullable Cursor after,
-            int limit,
-            Instant now) {
-        String ofStore = storeId == null ? "state = 'open' and closes_at > :now" : "store_id = :storeId";
-        String scope = programmeId == null
-                ? ofStore
-                : "programme_id = :programmeId and store_id = coalesce(:storeId::uuid, store_id)";
-        return jdbc.sql("with chosen as (select * from round where " + scope + """
+            @Nullable Instant from,
+            @Nullable Instant until) {
 
-                    and (:latitude::float8 is null or (latitude - :latitude) ^ 2
-                        + ((longitude - :longitude::float8) * cosd(latitude)) ^ 2 <= :degrees ^ 2)
-                    and (:afterAt::timestamptz is null or (opened_at, id) < (:afterAt, :afterId::uuid))
-                order by opened_at desc, id desc limit :limit)
-                """ + COUNTED)
-                .param("storeId", storeId)
-                .param("programmeId", programmeId)
+        boolean isOpenOnly() {
+            return storeId == null && programmeId == null && pickupPointId == null;
+        }
+    }
+
+    /// Lists rounds, newest first.
+    public List<Round> list(Filter filter, @Nullable Cursor after, int limit, Instant now) {
+        Coordinate near = filter.near();
+        return jdbc.sql("with chosen as (select * from round where "
+                        + (filter.isOpenOnly() ? "state = 'open' and closes_at > :now " : "true ") + """
+                            and (:storeId::uuid is null or store_id = :storeId)
+                            and (:programmeId::uuid is null or programme_id = :programmeId)
+                            and (:pickupPointId::uuid is null or pickup_point_id = :pickupPointId)
+                            and (:from::timestamptz is null or window_start >= :from)
+                            and (:until::timestamptz is null or window_start < :until)
+                            and (:latitude::float8 is null
+                                or (latitude - :latitude) ^ 2 + ((longitude - :longitude::float8) * cosd(latitude)) ^ 2 <= :degrees ^ 2)
+                            and (:afterAt::timestamptz is null or (opened_at, id) < (:afterAt, :afterId::uuid))
+                        order by opened_at desc, id desc limit :limit)
+                        """ + COUNTED)
+                .param("storeId", filter.storeId())
+                .param("programmeId", filter.programmeId())
+                .param("pickupPointId", filter.pickupPointId())
+                .param("from", WireValues.timeOrNull(filter.from()))
+                .param("until", WireValues.timeOrNull(filter.until()))
                 .param("now", Row.utc(now))
                 .param("latitude", near == null ? null : near.latitude())
                 .param("longitude", near == null ? null : near.longitude())
@@ -207,6 +226,7 @@ public class Rounds {
 
     private static Round round(Row row) throws SQLException {
         RoundState state = WireValues.constant(RoundState.class, row.text("state"));
+        UUID pointId = row.findUuid("pickup_point_id").orElse(null);
         return new Round(
                 row.uuid("id"),
                 new RoundTerms(
@@ -226,7 +246,8 @@ public class Rounds {
                         new RoundTerms.SecondNames(
                                 row.findText("store_second_name").orElse(null),
                                 row.findText("second_title").orElse(null),
-                                row.findText("second_place").orElse(null))),
+                                row.findText("second_place").orElse(null)),
+                        pointId == null ? null : new RoundTerms.AtPoint(pointId, row.integer("share_basis_points"))),
                 row.instant("opened_at"),
                 state,
                 row.integer(state.hasFailed() ? "orders_at_close" : "authorised"),

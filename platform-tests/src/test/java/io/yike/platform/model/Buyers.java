@@ -28,24 +28,34 @@ record Buyers(District district, ServiceApi orders) {
         order(kind, false);
     }
 
+    /// Joins the open round, or has an order entered in it. A round for members takes no entered order.
+    void join(boolean isEntered) {
+        order(isEntered && district.lastRound().skus().equals(District.GROCERIES) ? Kind.ENTERED : Kind.ROUND);
+    }
+
     /// Gets a quote for a random basket, and places the order if it can be served.
     ///
     /// @param wantsCoupon whether a buyer who can use a coupon does so for certain
     void order(Kind kind, boolean wantsCoupon) {
         Resident resident = district.anyOf(district.residents);
         boolean byPlatform = kind == Kind.TEST || ((kind == Kind.INSTANT || kind == Kind.SLOT) && district.oneIn(4));
-        String buyer =
-                kind == Kind.COUNTER ? district.grocer.party() : byPlatform ? district.platform : resident.party();
+        String buyer = kind == Kind.COUNTER || kind == Kind.ENTERED
+                ? district.grocer.party()
+                : byPlatform ? district.platform : resident.party();
+        // The organiser enters most orders at her point, and the store the others.
+        boolean byOrganiser = kind == Kind.ENTERED && district.lastRound().isAtPoint() && !district.oneIn(4);
+        String caller = byOrganiser ? district.organisers.current() : buyer;
         Map<String, Object> request = new TreeMap<>();
         boolean isDelivery = kind == Kind.TEST
                 || (kind != Kind.MACHINE
                         && kind != Kind.COUNTER
+                        && !byOrganiser
                         && district.random.nextInt(6) < (kind == Kind.INSTANT ? 5 : 2));
         request.put("fulfilment", isDelivery ? "delivery" : "pickup");
         request.put("destination", district.home());
         List<String> goods = addTerms(kind, resident, request);
         request.put("lines", lines(goods, kind, byPlatform));
-        Response quote = orders.post(buyer, "/v1/quotes", request);
+        Response quote = orders.post(caller, "/v1/quotes", request);
         if (quote.isRefused("round_full", "allowance_used", "slot_full")
                 || !quote.body().path("serviceable").asBoolean()) {
             district.note("not sold", kind, quote.body().path("reason").asString(quote.code()));
@@ -56,7 +66,14 @@ record Buyers(District district, ServiceApi orders) {
         if (isDelivery) {
             request.put("recipient", District.RECIPIENT);
         }
-        boolean inCash = kind == Kind.COUNTER || (kind != Kind.MACHINE && district.oneIn(isDelivery ? 2 : 3));
+        if (!isDelivery
+                && request.containsKey("roundId")
+                && district.lastRound().isAtPoint()) {
+            request.put("bagName", Organisers.BAG_NAME);
+        }
+        boolean inCash = kind == Kind.COUNTER
+                || kind == Kind.ENTERED
+                || (kind != Kind.MACHINE && district.oneIn(isDelivery ? 2 : 3));
         String atDoor = isDelivery && district.oneIn(3) ? "card_at_door" : "cash";
         request.put("payment", inCash ? Map.of("method", atDoor) : ONLINE);
         if (request.remove("test") != null) {
@@ -66,10 +83,14 @@ record Buyers(District district, ServiceApi orders) {
         if (!byPlatform) {
             checkPrices(shop, quote.body());
         }
-        Coupons.Coupon coupon = !byPlatform && !quote.body().has("subsidy") && (wantsCoupon || district.oneIn(2))
+        Coupons.Coupon coupon = !byPlatform
+                        && kind != Kind.ENTERED
+                        && !request.containsKey("bagName")
+                        && !quote.body().has("subsidy")
+                        && (wantsCoupon || district.oneIn(2))
                 ? district.coupons.addTo(request, resident, quote.body())
                 : null;
-        Response placed = orders.post(buyer, "/v1/orders", request);
+        Response placed = orders.post(caller, "/v1/orders", request);
         boolean isInDebt = buyer.equals(resident.party())
                 && district.sales.stream().anyMatch(earlier -> earlier.buyer.equals(buyer) && earlier.unpaid > 0);
         if (placed.code().equals("debt_unpaid")) {
@@ -144,9 +165,12 @@ record Buyers(District district, ServiceApi orders) {
                 }
                 yield District.GROCERIES;
             }
-            case ROUND -> {
-                Round round = List.copyOf(district.rounds.values()).getLast();
+            case ROUND, ENTERED -> {
+                Round round = district.lastRound();
                 request.put("roundId", round.id());
+                if (kind == Kind.ENTERED) {
+                    request.put("entered", true);
+                }
                 yield round.skus();
             }
             case PROGRAMME -> {
@@ -206,6 +230,10 @@ record Buyers(District district, ServiceApi orders) {
             return;
         }
         district.note("collection", sale);
+        if (sale.isAtPoint()) {
+            district.organisers.handOver(sale);
+            return;
+        }
         JsonNode code =
                 orders.get(sale.buyer, sale.path() + "/pickup-code").ok().path("code");
         orders.post(sale.shop.party(), sale.path() + "/collect", Map.of("code", code))
@@ -213,6 +241,10 @@ record Buyers(District district, ServiceApi orders) {
     }
 
     void cancel(Sale sale) {
+        if (sale.kind == Kind.ENTERED && sale.isAtPoint() && district.oneIn(2)) {
+            district.organisers.cancel(sale);
+            return;
+        }
         JsonNode terms = orders.get(sale.buyer, sale.path() + "/cancellation-terms?reason=changed_mind")
                 .ok();
         if (terms.path("allowed").asBoolean()) {

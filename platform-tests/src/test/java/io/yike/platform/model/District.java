@@ -79,7 +79,7 @@ final class District {
         }
     }
 
-    record Round(String id, Instant closesAt, Instant start, int fewestBuyers, List<String> skus) {}
+    record Round(String id, Instant closesAt, Instant start, int fewestBuyers, List<String> skus, boolean isAtPoint) {}
 
     final SteppedServices services;
     final Random random;
@@ -91,6 +91,7 @@ final class District {
     final Shop machine;
     final List<Carrier> couriers;
     final Coupons coupons;
+    final Organisers organisers;
     final List<Resident> residents = new ArrayList<>();
     final Set<Resident> leaving = new LinkedHashSet<>();
     final Set<Resident> erased = new LinkedHashSet<>();
@@ -146,6 +147,7 @@ final class District {
         for (int count = 0; count < 4; count++) {
             addResident();
         }
+        organisers = new Organisers(this);
     }
 
     private Shop open(String name, double latitude, Map<String, Object> settings, List<String> goods) {
@@ -192,6 +194,10 @@ final class District {
                 .put(office, "/v1/programmes/" + programmeId + "/members/" + id, details)
                 .ok();
         residents.add(new Resident(number, id, member.path("card").asString()));
+    }
+
+    Round lastRound() {
+        return List.copyOf(rounds.values()).getLast();
     }
 
     List<Shop> shops() {

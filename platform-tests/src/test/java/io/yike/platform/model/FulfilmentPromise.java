@@ -45,7 +45,9 @@ record FulfilmentPromise(District district, Sale sale) {
             case "store_silent" -> hasWaited(Duration.ofHours(2), sale.dueUntil());
             case "not_collected" ->
                 hasWaited(Duration.ofHours(2), sale.dueUntil())
-                        && (sale.kind == Sale.Kind.MACHINE || openMinutes() >= 120);
+                        && (sale.isAtPoint()
+                                ? hasCome(sale.dueUntil().plus(Duration.ofDays(1)))
+                                : sale.kind == Sale.Kind.MACHINE || openMinutes() >= 120);
             case "recipient_unreachable" -> sale.wasAbsent;
             case "goods_damaged", "vehicle_broken", "bag_lost" -> sale.isDelivery("returned");
             case "no_courier" -> hasWaited(Duration.ofMinutes(20), sale.dueFrom());
@@ -70,7 +72,7 @@ record FulfilmentPromise(District district, Sale sale) {
         long buyers = district.sales.stream()
                 .filter(other -> other.text("roundId").equals(round.id()))
                 .filter(other -> other.isOpen() || other.text("reason").equals("round_too_small"))
-                .map(other -> other.buyer)
+                .map(other -> other.kind == Sale.Kind.ENTERED ? other.id : other.buyer)
                 .distinct()
                 .count();
         return hasCome(round.closesAt()) && buyers < round.fewestBuyers();

@@ -48,6 +48,9 @@ record NotificationPromise(District district, Sale sale) {
         if (hasNewState && (hasFailed || isCollectable)) {
             expect(sale.buyer, "order_" + sale.text("state"), district.now());
         }
+        if (hasNewState && sale.is("completed") && sale.isAtPoint()) {
+            expect(sale.buyer, "order_handed_over", district.now());
+        }
         if (before.path("state").asString().equals("accepted") && sale.is("placed", "offered")) {
             expect(sale.buyer, "order_passed_on", district.now());
         }

@@ -70,6 +70,11 @@ class OrderHistoriesIT {
                             "goods: decline among chains", "goods: timeout among chains", "goods: failed among chains")
                     .contains("goods: passing on among chains", "goods: accepted for later among chains")
                     .contains("shortage", "weight", "substitute", "price change", "pause", "closed day")
+                    .contains(
+                            "postponement with an entered order",
+                            "cancelled round with an entered order",
+                            "hand-over by the organiser",
+                            "new organiser")
                     .contains("postponement", "cancellation", "refund", "refund of an item", "erasure")
                     .contains("courier", "own delivery", "wrong tap", "nobody home", "late hand-over", "second trip")
                     .contains(

@@ -25,7 +25,7 @@ record PrivacyPromise(District district) {
         ServiceApi orders = district.services.orders;
         String part =
                 sale.path() + district.anyOf(List.of("", "", "/events", "/events", "/routing", "/money", "/hand-over"));
-        if (sale.kind != Kind.COUNTER) {
+        if (!sale.isStoresOwn()) {
             assertHidden(orders.get(sale.shop.party(), part), "its store", hiddenFromStores());
         }
         if (sale.quote.has("subsidy") || sale.seen.has("programmeId")) {
@@ -81,7 +81,7 @@ record PrivacyPromise(District district) {
         for (JsonNode item : body.has("items") ? body.path("items") : List.of(body)) {
             String subject = item.path("subject").asString("");
             if (reader.equals(A_STORE)
-                    && district.sales.stream().anyMatch(sale -> sale.kind == Kind.COUNTER && sale.id.equals(subject))) {
+                    && district.sales.stream().anyMatch(sale -> sale.isStoresOwn() && sale.id.equals(subject))) {
                 continue;
             }
             assertThat(item.toString())
@@ -91,7 +91,11 @@ record PrivacyPromise(District district) {
     }
 
     private List<String> contacts() {
-        var others = Stream.of(District.ADDRESS, String.valueOf(district.home().get("lat")));
+        var others = Stream.of(
+                District.ADDRESS,
+                Organisers.BAG_NAME,
+                Organisers.DIRECTIONS,
+                String.valueOf(district.home().get("lat")));
         return Stream.concat(District.RECIPIENT.values().stream(), others).toList();
     }
 

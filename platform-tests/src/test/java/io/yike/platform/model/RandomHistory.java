@@ -41,7 +41,14 @@ final class RandomHistory {
         add(7, () -> buyers.order(Kind.SLOT));
         add(4, () -> buyers.order(Kind.PROGRAMME));
         add(5, () -> buyers.order(district.anyOf(List.of(Kind.MACHINE, Kind.COUNTER, Kind.TEST))));
-        add(5, () -> buyers.order(staff.offerRound() ? Kind.ROUND : Kind.SLOT));
+        add(7, () -> {
+            if (staff.offerRound()) {
+                buyers.join(district.oneIn(2));
+            } else {
+                buyers.order(Kind.SLOT);
+            }
+        });
+        add(1, district.organisers::replace);
         add(16, this::passTime);
         add(2, staff::changeRound);
         add(1, () -> buyers.erase(district.anyOf(district.residents)));
@@ -113,6 +120,9 @@ final class RandomHistory {
             joinAndChangeRound();
         }
         finishOrders();
+        for (int tries = 0; tries < 3 && !district.covered.contains("cancelled round with an entered order"); tries++) {
+            enterAndChangeRounds();
+        }
         for (Resident resident : List.copyOf(district.leaving)) {
             if (!district.erased.contains(resident)) {
                 buyers.erase(resident);
@@ -122,6 +132,7 @@ final class RandomHistory {
         district.sales.forEach(sale -> new LedgerPromise(district, sale).check());
         district.coupons.campaigns.forEach(campaign -> new CouponPromise(district, campaign).check());
         new PrivacyPromise(district).checkAtEnd();
+        district.organisers.checkReport();
     }
 
     private void finishOrders() {
@@ -210,6 +221,23 @@ final class RandomHistory {
             settle();
             staff.changeRound();
             settle();
+        }
+    }
+
+    /// Follows entered orders through a postponement and a change of organiser, and then cancels a round with others.
+    private void enterAndChangeRounds() {
+        for (boolean cancels : List.of(false, true)) {
+            awaitOpenGrocer();
+            if (staff.offerRound()) {
+                for (int orders = 0; orders < 3; orders++) {
+                    buyers.join(orders > 0);
+                    settle();
+                }
+                staff.changeRound(district.lastRound(), cancels);
+                district.organisers.replace();
+                settle();
+                finishOrders();
+            }
         }
     }
 

@@ -15,6 +15,7 @@ final class Sale {
         INSTANT,
         SLOT,
         ROUND,
+        ENTERED,
         PROGRAMME,
         MACHINE,
         COUNTER,
@@ -111,6 +112,15 @@ final class Sale {
 
     boolean isPickup() {
         return text("fulfilment").equals("pickup");
+    }
+
+    boolean isAtPoint() {
+        return seen.path("pickupPlace").has("pickupPointId");
+    }
+
+    /// Whether the store is the buyer, and so sees the whole order.
+    boolean isStoresOwn() {
+        return kind == Kind.COUNTER || kind == Kind.ENTERED;
     }
 
     boolean isForLater() {

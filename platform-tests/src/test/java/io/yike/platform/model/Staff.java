@@ -190,27 +190,34 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
         if (isForMembers) {
             terms.put("programmeId", district.programmeId);
         }
+        boolean isAtPoint = !isForMembers && !district.oneIn(3);
+        if (isAtPoint) {
+            terms.putAll(Map.of("pickupPointId", district.organisers.pointId, "mostOrders", 6));
+        }
         Response opened = orders.post(district.grocer.party(), "/v1/rounds", terms);
         if (opened.isRefused("round_not_serviceable")) {
             return false;
         }
         district.note("round", "needs", fewest, "buyers by", District.shown(closesAt), "for", District.shown(start));
         String id = opened.body().path("roundId").asString();
-        district.rounds.put(id, new Round(id, closesAt, start, fewest, skus));
+        district.rounds.put(id, new Round(id, closesAt, start, fewest, skus, isAtPoint));
         return true;
     }
 
     /// Postpones or cancels a round.
     void changeRound() {
-        if (currentRounds().isEmpty()) {
-            return;
+        if (!currentRounds().isEmpty()) {
+            changeRound(district.anyOf(currentRounds()), district.oneIn(4));
         }
-        Round round = district.anyOf(currentRounds());
+    }
+
+    void changeRound(Round round, boolean cancels) {
         String path = "/v1/rounds/" + round.id();
-        if (district.oneIn(4)) {
+        if (cancels) {
             district.note("cancelled round", District.shown(round.start()));
             orders.post(district.grocer.party(), path + "/cancel", null).ok();
             district.cancelledRounds.add(round.id());
+            noteEntered("cancelled round", round);
             district.sales.stream()
                     .filter(sale -> sale.isOpen() && sale.text("roundId").equals(round.id()))
                     .forEach(sale -> sale.liable.add(district.grocer.party()));
@@ -220,8 +227,25 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
         if (!orders.put(district.grocer.party(), path, Map.of("window", District.window(start, 60)))
                 .isRefused("round_over", "round_not_serviceable")) {
             district.note("postponement", District.shown(round.start()), "to", District.shown(start));
+            noteEntered("postponement", round);
             district.rounds.put(
-                    round.id(), new Round(round.id(), round.closesAt(), start, round.fewestBuyers(), round.skus()));
+                    round.id(),
+                    new Round(
+                            round.id(),
+                            round.closesAt(),
+                            start,
+                            round.fewestBuyers(),
+                            round.skus(),
+                            round.isAtPoint()));
+        }
+    }
+
+    private void noteEntered(String happening, Round round) {
+        if (district.sales.stream()
+                .anyMatch(sale -> sale.kind == Sale.Kind.ENTERED
+                        && sale.isOpen()
+                        && sale.text("roundId").equals(round.id()))) {
+            district.covered.add(happening + " with an entered order");
         }
     }
 

@@ -38,7 +38,7 @@ class EveryPageIT {
     private static final Pattern SELECTED =
             Pattern.compile(Objects.requireNonNullElse(System.getProperty("yike.views"), ""));
     private static final String VISITOR = "visitor";
-    private static final Set<String> PHONE_USERS = Set.of(VISITOR, "resident", "agent", "courier", "crew");
+    private static final Set<String> PHONE_USERS = Set.of(VISITOR, "resident", "organiser", "agent", "courier", "crew");
     private static final List<Display> DISPLAYS = List.of(
             new Display("en-GB", 320, "size=eldest"),
             new Display("zh-CN", 1440, "light=day"),

@@ -74,8 +74,12 @@ class SampleDataIT {
             assertThat(visit(demo, "keeper").getByText("我出发了").innerText()).isNotEmpty();
             assertThat(items(operator, "/v1/ratings?storeId=" + ownId(visit(demo, "clerk"))))
                     .isNotEmpty();
-            assertThat(items(operator, "/v1/rounds").at("/0/placesLeft").asInt())
-                    .isEqualTo(43);
+            assertThat(items(operator, "/v1/rounds")
+                            .valueStream()
+                            .map(round -> round.path("placesLeft").asInt()))
+                    .hasSize(5)
+                    .contains(43);
+            assertThat(items(visit(demo, "organiser"), "/v1/pickup-points")).hasSize(1);
             var resident = visit(demo, "resident");
             assertThat(items(resident, "/v1/campaigns").findValuesAsString("campaignId"))
                     .hasSize(2)

@@ -53,6 +53,7 @@ class MessageTextsTest {
             Map.entry(Moment.BOOKING_CANCELLED, Map.of("reason", "cancelled_by_keeper")),
             Map.entry(Moment.BOOKING_CHARGED, Map.of("purpose", "deposit")),
             Map.entry(Moment.RECYCLING_PICKUP_BOOKED, Map.of("byOperator", true)),
+            Map.entry(Moment.ORDER_HANDED_OVER, Map.of("pickupPointId", "01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b39")),
             Map.entry(Moment.RECYCLING_PICKUP_CHANGED, Map.of("byOperator", true)),
             Map.entry(Moment.RECYCLING_PICKUP_CANCELLED, Map.of("byOperator", true)),
             Map.entry(Moment.RECYCLING_PICKUP_COLLECTED, Map.of("outcome", "partly")));

@@ -202,6 +202,20 @@ public final class Streets {
         return new Route(corners);
     }
 
+    /// An estate's name, and where its main lane begins.
+    public record Gate(Name estate, Coordinate point) {}
+
+    /// The gates of the estates, nearest to a place first.
+    public List<Gate> gatesNear(Coordinate place) {
+        return blocks.stream()
+                .filter(block -> !block.lanes().isEmpty())
+                .map(block -> new Gate(
+                        new Name(block.name().zh(), block.name().en()),
+                        block.lanes().getFirst().getFirst()))
+                .sorted(Comparator.comparingDouble(gate -> gate.point().metresTo(place)))
+                .toList();
+    }
+
     /// The estate beyond the northernmost street.
     public Estate estate() {
         return new Estate(grid.at(Grid.STREETS / 2.0, Grid.STREETS - 1));

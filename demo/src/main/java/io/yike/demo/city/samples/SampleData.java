@@ -110,11 +110,15 @@ public final class SampleData {
         var history = new OrderHistory(
                 stack, providerKey, StoreRequests.ZONE, town.district().seed());
         var parts = new SampleParts(town.clock(), town.waits(), RETRY_PAUSES);
+        var organiser = new SampleOrganiser(town, stack.gateway(), registry.getClient(Players.ORGANISER));
         planShop(parts, providerKey, today, connectVendingMachine);
+        parts.add("pickup points", organiser::addPoints);
         planOrders(parts, history);
+        parts.add("group buys at pickup points", organiser::openRounds);
         planCollection(parts, start);
         planCentre(parts, today);
         planCity(parts, today);
+        parts.add("organiser's bags", organiser::pack);
         return outcome(parts.run(), history.added());
     }
 

@@ -17,6 +17,7 @@ export default {
     keeper: ['Facility keeper', 'Rooms, tools and lockers'],
     crew: ['Recycling crew', 'Today’s route and pickups'],
     agent: ['Help desk agent', 'Order for other residents'],
+    organiser: ['Organiser', 'Run an estate’s group buy'],
     developer: ['Developer', 'API keys, webhooks and logs'],
   },
   gapMap: { title: 'See the gap map', means: 'Who lives too far from a shop, and where to open one' },

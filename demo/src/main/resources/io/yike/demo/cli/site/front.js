@@ -14,6 +14,7 @@ const PEOPLE = {
   operator: 'city',
   keeper: 'key',
   crew: 'truck',
+  organiser: 'people',
   agent: 'help',
   developer: 'code',
 };

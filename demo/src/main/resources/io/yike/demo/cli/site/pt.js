@@ -18,6 +18,7 @@ export default {
     keeper: ['Responsável do espaço', 'Salas, ferramentas e cacifos'],
     crew: ['Equipa de reciclagem', 'Rota e recolhas de hoje'],
     agent: ['Agente de apoio', 'Encomendar por outros residentes'],
+    organiser: ['Organizadora', 'Gerir a compra em grupo do bairro'],
     developer: ['Programador', 'Chaves da API, webhooks e registos'],
   },
   gapMap: { title: 'Ver o mapa das lacunas', means: 'Quem mora longe de uma loja, e onde abrir uma' },

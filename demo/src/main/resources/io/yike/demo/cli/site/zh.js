@@ -16,6 +16,7 @@ export default {
     keeper: ['场地管理员', '房间、工具和智能柜'],
     crew: ['清运班组', '今日路线和上门回收'],
     agent: ['代办员', '替其他居民下单'],
+    organiser: ['团长', '代录订单，按名字分发商品'],
     developer: ['开发者', '接口密钥、Webhook 和日志'],
   },
   gapMap: { title: '查看缺口地图', means: '哪些居民离网点太远，新网点开在哪里' },

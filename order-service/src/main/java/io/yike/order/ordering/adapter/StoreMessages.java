@@ -84,6 +84,7 @@ class StoreMessages {
                             held.storeSecondName(),
                             coordinate(held.storePoint()),
                             held.at(),
+                            null,
                             null));
         });
     }

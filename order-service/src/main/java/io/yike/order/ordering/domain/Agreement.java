@@ -125,6 +125,11 @@ public record Agreement(
         return namedStore == null ? null : namedStore.roundId();
     }
 
+    /// The pickup point at which the buyer collects the order; null for any other order.
+    public @Nullable UUID pickupPointId() {
+        return pickupPlace == null ? null : pickupPlace.pickupPointId();
+    }
+
     /// The store that the buyer pays directly; null if there is none.
     public @Nullable UUID payeeStoreId() {
         return namedStore != null && namedStore.payee() ? namedStore.id() : null;

@@ -12,13 +12,20 @@ import org.jspecify.annotations.Nullable;
 /// Decides how long a buyer has to collect an order, and who is at fault if they do not.
 public final class Collecting {
 
+    /// How long after its window a bag waits at a pickup point. An organiser has no opening hours, and may record a
+    /// hand-over late.
+    public static final Duration AT_POINT = Duration.ofHours(24);
+
     private Collecting() {}
 
     /// Returns the pickup deadline: when the store has been open for `pickup` since the bag could be collected, but not
     /// before the end of the window.
     public static Instant deadline(Order order, Instant readyAt, Duration pickup) {
-        Instant deadline = closedTimes(order).afterOpenFor(pickup, collectableAt(order, readyAt));
         Window window = order.window();
+        if (window != null && order.agreement().pickupPointId() != null) {
+            return later(readyAt, window.end()).plus(AT_POINT);
+        }
+        Instant deadline = closedTimes(order).afterOpenFor(pickup, collectableAt(order, readyAt));
         return window == null ? deadline : later(deadline, window.end());
     }
 
@@ -37,6 +44,18 @@ public final class Collecting {
             return order.completed(bag, Actor.store(bag.storeId()), collected, order.updatedAt());
         }
         return order.ignored();
+    }
+
+    /// Completes a round's pickup without its code. Once the window has begun, the bag in the buyer's hand counts for
+    /// more than the store's report that it is packed.
+    public static Decision handOverByName(Order order, Actor store, Instant at) {
+        Window window = order.window();
+        return order.state() instanceof OrderState.Accepted(Acceptance bag)
+                        && order.fulfilment() == Fulfilment.PICKUP
+                        && window != null
+                        && !at.isBefore(window.start())
+                ? order.completed(bag, store, order.payBy().isAtTheDoor() ? order.total() : null, at)
+                : order.collect(store, at);
     }
 
     /// Handles new hours of the store that has the packed order.

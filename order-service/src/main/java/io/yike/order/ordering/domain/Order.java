@@ -80,6 +80,16 @@ public record Order(
         return agreement.changes().changedToPickupAt() != null;
     }
 
+    /// Returns the store that is the order's buyer, because it took the order at its counter or entered it; or null.
+    public @Nullable UUID buyingStoreId() {
+        return buyer.role() == Buyer.Role.STORE ? buyer.id() : null;
+    }
+
+    /// Whether a store or its organiser entered the order in a round, for a buyer without an account.
+    public boolean isEntered() {
+        return kind == Kind.ROUTED && buyingStoreId() != null;
+    }
+
     /// Whether the order's store had another owner at that time.
     public boolean wasUnderFormerOwner(Instant at) {
         return storeHandedOverAt != null && at.isBefore(storeHandedOverAt);

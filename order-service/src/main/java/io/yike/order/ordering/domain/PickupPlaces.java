@@ -76,7 +76,7 @@ public final class PickupPlaces {
     public static Decision storeMoved(Order order, UUID storeId, @Nullable Coordinate point, Instant at) {
         PickupPlace place = of(order)
                 .or(() -> Optional.ofNullable(order.agreement().pickupPlace()))
-                .orElse(new PickupPlace(storeId, null, null, null, at, null));
+                .orElse(new PickupPlace(storeId, null, null, null, at, null, null));
         return order.state() instanceof OrderState.Ended || !place.isStore(storeId)
                 ? order.ignored()
                 : at(order, place.changed(point, at))

@@ -14,6 +14,7 @@ public final class PickupPlaceWire {
         var point = place.point();
         return new PickupPlaceJson()
                 .storeId(place.storeId())
+                .pickupPointId(place.pickupPointId())
                 .name(place.name())
                 .secondName(place.secondName())
                 .point(point == null ? null : Wire.point(point))

@@ -13,7 +13,7 @@ public record Buyer(Role role, UUID id, @Nullable UUID residentId) {
     public enum Role {
         PLATFORM,
         RESIDENT,
-        /// A store that takes the order at its counter or by phone.
+        /// A store that takes the order at its counter or by phone, or for which it is entered in a round.
         STORE
     }
 

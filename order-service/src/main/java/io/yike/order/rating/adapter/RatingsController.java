@@ -106,7 +106,7 @@ class RatingsController implements RatingsApi {
     public ResponseEntity<Void> withdrawRating(UUID ratingId) {
         Order order = ratedOrder(ratingId);
         // The store is the buyer of its counter's orders, but their ratings are the residents'.
-        UUID counter = order.takenAt();
+        UUID counter = order.buyingStoreId();
         if (counter != null && currentCaller.get().is(Role.STORE, counter)) {
             throw new ProblemException(Problem.notFound());
         }

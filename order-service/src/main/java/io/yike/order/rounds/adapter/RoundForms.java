@@ -32,6 +32,8 @@ import io.yike.order.quoting.domain.RequestedLine;
 import io.yike.order.quoting.domain.StoreChoice;
 import io.yike.order.quoting.domain.Substitution;
 import io.yike.order.quoting.domain.Window;
+import io.yike.order.rounds.PickupPoints;
+import io.yike.order.rounds.domain.PickupPoint;
 import io.yike.order.rounds.domain.PostponeRefusal;
 import io.yike.order.rounds.domain.Round;
 import io.yike.order.rounds.domain.RoundTerms;
@@ -66,6 +68,7 @@ class RoundForms {
     private final CheckBasket checkBasket;
     private final Serviceability serviceability;
     private final Programmes programmes;
+    private final PickupPoints points;
     private final ZoneId zone;
 
     RoundForms(
@@ -73,7 +76,9 @@ class RoundForms {
             CheckBasket checkBasket,
             Serviceability serviceability,
             Programmes programmes,
+            PickupPoints points,
             OrderSettings settings) {
+        this.points = points;
         this.programmes = programmes;
         this.zone = settings.zone();
         this.catalogue = clients.create(CatalogueApi.class, "store-service");
@@ -104,7 +109,7 @@ class RoundForms {
         }
         Coordinate atStore =
                 new Coordinate(store.getPoint().getLat(), store.getPoint().getLng());
-        Coordinate point = request.getPoint() == null ? atStore : Wire.coordinate(request.getPoint());
+        Place place = place(request, atStore);
         List<ProductSizeJson> items = items(request, atStore);
         RequestedBasket sample = BasketProblems.requireValid(checkBasket.check(new BasketRules.BasketInput(
                 PricedBy.STORE,
@@ -113,7 +118,7 @@ class RoundForms {
                 null,
                 List.of(sampleLine(items.getFirst())),
                 null,
-                point,
+                place.point(),
                 start,
                 toStoredPrecision(request.getWindow().getEnd()),
                 new StoreChoice(store.getStoreId(), List.of(), roundId, null))));
@@ -129,15 +134,46 @@ class RoundForms {
                 Objects.requireNonNull(sample.window()),
                 request.getFewestOrders(),
                 request.getMostOrders(),
-                request.getPlace(),
-                point,
+                place.name(),
+                place.point(),
                 request.getProgrammeId(),
                 opensToAllAt == null ? null : toStoredPrecision(opensToAllAt),
                 Objects.requireNonNullElse(request.getOrdersPerResident(), 1),
                 new RoundTerms.SecondNames(
-                        store.getSecondName(),
-                        Stripped.optional(request.getSecondTitle()),
-                        request.getPlace() == null ? null : Stripped.optional(request.getSecondPlace())));
+                        store.getSecondName(), Stripped.optional(request.getSecondTitle()), place.secondName()),
+                place.atPoint());
+    }
+
+    /// Where a round is handed out.
+    ///
+    /// @param name null for the store
+    private record Place(
+            @Nullable String name,
+            @Nullable String secondName,
+            Coordinate point,
+            RoundTerms.@Nullable AtPoint atPoint) {}
+
+    private Place place(NewRoundJson request, Coordinate atStore) {
+        UUID pointId = request.getPickupPointId();
+        if (pointId == null) {
+            return new Place(
+                    request.getPlace(),
+                    request.getPlace() == null ? null : Stripped.optional(request.getSecondPlace()),
+                    request.getPoint() == null ? atStore : Wire.coordinate(request.getPoint()),
+                    null);
+        }
+        if (request.getPlace() != null || request.getPoint() != null) {
+            throw Wire.refused(
+                    "place_not_possible",
+                    "The pickup point gives the round its place",
+                    request.getPlace() == null ? "point" : "place");
+        }
+        PickupPoint.Terms terms = points.getInUse(pointId, request.getStoreId()).terms();
+        return new Place(
+                terms.name(),
+                terms.secondName(),
+                terms.point(),
+                new RoundTerms.AtPoint(pointId, terms.shareBasisPoints()));
     }
 
     /// Returns the window to which a round is to be postponed.
@@ -226,7 +262,8 @@ class RoundForms {
         return Wire.refused("store_unknown", "No such store", "storeId");
     }
 
-    private SellerJson seller(UUID storeId) {
+    /// @throws ProblemException 422 unless the store is confirmed
+    SellerJson seller(UUID storeId) {
         try {
             return Objects.requireNonNull(catalogue.getSeller(storeId, null).getBody());
         } catch (HttpClientErrorException.NotFound _) {

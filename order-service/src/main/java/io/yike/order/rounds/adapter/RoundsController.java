@@ -1,6 +1,7 @@
 package io.yike.order.rounds.adapter;
 
 import io.yike.contracts.common.model.TimeWindowJson;
+import io.yike.contracts.order.api.RoundBagsApi;
 import io.yike.contracts.order.api.RoundsApi;
 import io.yike.contracts.order.model.NewRoundJson;
 import io.yike.contracts.order.model.RoundJson;
@@ -20,12 +21,10 @@ import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
-import io.yike.order.ordering.OrderAccess;
-import io.yike.order.ordering.Orders;
 import io.yike.order.quoting.domain.Window;
 import io.yike.order.rounds.ChangeRound;
+import io.yike.order.rounds.RoundBags;
 import io.yike.order.rounds.Rounds;
-import io.yike.order.rounds.domain.PackingSheet;
 import io.yike.order.rounds.domain.PostponeRefusal;
 import io.yike.order.rounds.domain.Round;
 import io.yike.order.rounds.domain.RoundTerms;
@@ -49,12 +48,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-class RoundsController implements RoundsApi {
+class RoundsController implements RoundsApi, RoundBagsApi {
 
     private final Rounds rounds;
     private final ChangeRound changeRound;
     private final RoundForms forms;
-    private final Orders orders;
+    private final RoundBags bags;
     private final ChainStores chainStores;
     private final CurrentCaller currentCaller;
     private final Idempotency idempotency;
@@ -66,7 +65,7 @@ class RoundsController implements RoundsApi {
             Rounds rounds,
             ChangeRound changeRound,
             RoundForms forms,
-            Orders orders,
+            RoundBags bags,
             ChainStores chainStores,
             CurrentCaller currentCaller,
             Idempotency idempotency,
@@ -76,7 +75,7 @@ class RoundsController implements RoundsApi {
         this.rounds = rounds;
         this.changeRound = changeRound;
         this.forms = forms;
-        this.orders = orders;
+        this.bags = bags;
         this.chainStores = chainStores;
         this.currentCaller = currentCaller;
         this.idempotency = idempotency;
@@ -87,7 +86,7 @@ class RoundsController implements RoundsApi {
 
     @Override
     public ResponseEntity<RoundJson> openRound(String idempotencyKey, NewRoundJson request) {
-        if (!actsFor(request.getStoreId(), organiser())) {
+        if (!actsFor(request.getStoreId(), manager())) {
             throw RoundForms.storeUnknown();
         }
         UUID id = ids.next();
@@ -120,6 +119,9 @@ class RoundsController implements RoundsApi {
             @Nullable String datum,
             @Nullable UUID storeId,
             @Nullable UUID programmeId,
+            @Nullable UUID pickupPointId,
+            @Nullable OffsetDateTime from,
+            @Nullable OffsetDateTime until,
             @Nullable String cursor,
             Integer limit) {
         if ((lat == null) != (lng == null)) {
@@ -129,17 +131,23 @@ class RoundsController implements RoundsApi {
         Coordinate near = lat == null || lng == null
                 ? null
                 : Datum.find(datum).orElseThrow().toWgs84(lat, lng);
+        var filter = new Rounds.Filter(
+                storeId,
+                programmeId,
+                pickupPointId,
+                near,
+                from == null ? null : from.toInstant(),
+                until == null ? null : until.toInstant());
         Page<Round> page = Page.of(
                 limit,
-                fetchLimit -> rounds.list(storeId, programmeId, near, Page.after(cursor), fetchLimit, clock.instant()),
+                fetchLimit -> rounds.list(filter, Page.after(cursor), fetchLimit, clock.instant()),
                 round -> new Cursor(round.openedAt(), round.id()));
         return ResponseEntity.ok(new RoundPageJson(page.map(this::view)).nextCursor(page.nextCursor()));
     }
 
     @Override
     public ResponseEntity<RoundJson> getRound(UUID roundId) {
-        return ResponseEntity.ok(
-                view(rounds.find(roundId).orElseThrow(() -> new ProblemException(Problem.notFound()))));
+        return ResponseEntity.ok(view(round(roundId)));
     }
 
     @Override
@@ -152,6 +160,7 @@ class RoundsController implements RoundsApi {
                 "place",
                 "secondPlace",
                 "point",
+                "pickupPointId",
                 "ordersPerResident");
         OffsetDateTime requestedClose = request.getClosesAt();
         Instant closesAt = requestedClose == null ? null : RoundForms.toStoredPrecision(requestedClose);
@@ -176,7 +185,7 @@ class RoundsController implements RoundsApi {
 
     @Override
     public ResponseEntity<RoundSheetJson> getRoundSheet(UUID roundId) {
-        return ResponseEntity.ok(sheet(accessibleRound(roundId)));
+        return ResponseEntity.ok(sheet(roundId));
     }
 
     @Override
@@ -184,32 +193,50 @@ class RoundsController implements RoundsApi {
         return ResponseEntity.ok()
                 .contentType(new MediaType("text", "csv", StandardCharsets.UTF_8))
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"round-" + roundId + ".csv\"")
-                .body(SheetViews.csv(sheet(accessibleRound(roundId))));
+                .body(SheetViews.csv(sheet(roundId)));
     }
 
-    private RoundSheetJson sheet(Round round) {
-        Caller caller = organiser();
-        return SheetViews.view(
-                round,
-                PackingSheet.of(orders.findAll(rounds.orderIds(round.id())).values().stream()
-                        .filter(order -> caller.has(Role.OPERATOR)
-                                || OrderAccess.actsAsStore(order, round.terms().storeId(), caller))
-                        .toList()));
+    private RoundSheetJson sheet(UUID roundId) {
+        Caller caller = caller(Role.STORE, Role.CHAIN, Role.RESIDENT, Role.OPERATOR);
+        Round round = round(roundId);
+        return SheetViews.view(round, bags.sheet(round, caller), bags.handlers(roundId));
+    }
+
+    @Override
+    public ResponseEntity<Void> handOverBag(UUID roundId, UUID orderId, @Nullable Boolean ageChecked) {
+        Caller caller = caller(Role.STORE, Role.CHAIN, Role.RESIDENT);
+        bags.handOver(round(roundId), orderId, Boolean.TRUE.equals(ageChecked), caller);
+        return ResponseEntity.noContent().build();
+    }
+
+    @Override
+    public ResponseEntity<Void> cancelEnteredOrder(UUID roundId, UUID orderId) {
+        Caller caller = caller(Role.STORE, Role.CHAIN, Role.RESIDENT);
+        bags.cancel(round(roundId), orderId, caller);
+        return ResponseEntity.noContent().build();
+    }
+
+    private Round round(UUID roundId) {
+        return rounds.find(roundId).orElseThrow(() -> new ProblemException(Problem.notFound()));
     }
 
     private Round accessibleRound(UUID roundId) {
-        Caller caller = organiser();
+        Caller caller = manager();
         return rounds.find(roundId)
                 .filter(round -> actsFor(round.terms().storeId(), caller))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
     }
 
-    private Caller organiser() {
-        currentCaller.get().require(Role.STORE, Role.CHAIN, Role.OPERATOR);
+    private Caller manager() {
+        return caller(Role.STORE, Role.CHAIN, Role.OPERATOR);
+    }
+
+    private Caller caller(Role... anyOf) {
+        currentCaller.get().require(anyOf);
         return chainStores.expand(currentCaller.get());
     }
 
-    private static boolean actsFor(UUID storeId, Caller caller) {
+    static boolean actsFor(UUID storeId, Caller caller) {
         return caller.has(Role.OPERATOR) || caller.is(Role.STORE, storeId);
     }
 
@@ -242,6 +269,7 @@ class RoundsController implements RoundsApi {
                 .programmeId(terms.programmeId())
                 .opensToAllAt(WireValues.timeOrNull(terms.opensToAllAt()))
                 .place(terms.place())
+                .pickupPointId(terms.pickupPointId())
                 .storeSecondName(terms.secondNames().storeName())
                 .secondTitle(terms.secondNames().title())
                 .secondPlace(terms.secondNames().place());

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param programmeId the programme whose members alone can join; null if anyone can
 /// @param opensToAllAt until then, only members with `first` can join; null for no head start
 /// @param ordersPerResident how many places one resident may take; null for rounds of earlier releases
+/// @param atPoint null unless the round is handed out at a pickup point
 public record RoundTerms(
         UUID storeId,
         String storeName,
@@ -30,7 +31,8 @@ public record RoundTerms(
         @Nullable UUID programmeId,
         @Nullable Instant opensToAllAt,
         @Nullable Integer ordersPerResident,
-        SecondNames secondNames) {
+        SecondNames secondNames,
+        @Nullable AtPoint atPoint) {
 
     /// The least time that a store has between the close and the window.
     public static final Duration PACKING_TIME = Duration.ofHours(2);
@@ -43,6 +45,9 @@ public record RoundTerms(
     ///
     /// @param name the store's name for it, because the names in order lines are the buyers' own text
     public record Item(String sku, String name, @Nullable String secondName) {}
+
+    /// The round's pickup point, with the organiser's share as it was when the round opened.
+    public record AtPoint(UUID id, int shareBasisPoints) {}
 
     /// The round's texts in a second language, each null if there is none.
     public record SecondNames(
@@ -65,7 +70,12 @@ public record RoundTerms(
                 programmeId,
                 opensToAllAt,
                 ordersPerResident,
-                secondNames);
+                secondNames,
+                atPoint);
+    }
+
+    public @Nullable UUID pickupPointId() {
+        return atPoint == null ? null : atPoint.id();
     }
 
     public boolean isOpenToAll(Instant now) {

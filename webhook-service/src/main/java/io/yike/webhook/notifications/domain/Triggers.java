@@ -37,6 +37,8 @@ final class Triggers {
             case ORDER_ACCEPTED -> hasChangedGoods(data);
             case ORDER_CONFIRMATION -> data.get("changedAt") == null;
             case ORDER_READY -> isPickup;
+            // No code was shown, so the buyer may not know of it.
+            case ORDER_HANDED_OVER -> data.get("pickupPointId") != null;
             case ORDER_CANCELLED -> !has(data, "fault", "resident") || has(data, "actor", "operator", "store");
             // A refund of zero, such as the reversal of a subsidy, returns no money to the buyer.
             case ORDER_REFUNDED ->
