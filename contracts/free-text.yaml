@@ -48,6 +48,8 @@ erased:
     createPickupPoint: [directions]
     editPickupPoint: [directions]
     acceptOrganiserInvitation: [name, directions]
+    createStandingOrder: [name, delivery.address, delivery.note]
+    editStandingOrder: [name, delivery.address, delivery.note]
   recycling-service:
     correctWeighIn: [reason]
     reviewWeighIn: [reason]
@@ -176,7 +178,10 @@ kept:
       publishLegalDocuments: [texts.terms, texts.privacy, texts.imprint, texts.withdrawal, texts.accessibility,
         privacyTopics]
       setHelpContact: [phone]
-      openRound: [title, secondTitle, place, secondPlace]
+      openRound: [title, secondTitle, place, secondPlace, menu]
+      editMenu: [menu]
+      createStandingOrder: [meal]
+      editStandingOrder: [meal]
       postponeRound: [title]
       createPickupPoint: [name, secondName]
       editPickupPoint: [name, secondName]

@@ -109,6 +109,21 @@ order-service:
     any: {resident: has the secret token}
   acceptOrganiserInvitation:
     any: {resident: has the secret token}
+  editMenu:
+    own: {store: is the meal's store, chain: one of its stores may}
+    any: {operator: acts for a store}
+  placeStandingOrders:
+    own: {store: is the canteen, chain: one of its stores may}
+  createStandingOrder:
+    own: {store: is the canteen, chain: one of its stores may}
+  listStandingOrders:
+    own: {store: is the canteen, chain: one of its stores may}
+  getStandingOrder:
+    own: {store: is the canteen, chain: one of its stores may}
+  editStandingOrder:
+    own: {store: is the canteen, chain: one of its stores may}
+  removeStandingOrder:
+    own: {store: is the canteen, chain: one of its stores may}
   getInvoiceRequest:
     own: {platform: is the buyer, resident: the order is for this resident, store: the order is from its counter or accepted by it, agent: has a mandate from the resident, chain: one of its stores may}
     any: {operator: oversees all orders, service: prints the store's ticket}

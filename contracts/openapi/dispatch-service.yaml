@@ -2330,7 +2330,7 @@ components:
         courierName: {type: string, description: The assigned courier's name. Shown only to the store and operators. Absent if the store delivers.}
         handledBy: {$ref: '#/components/schemas/DeliveryHandler'}
         ownDelivery: {type: string, enum: [optional, always], description: "The store's setting when it accepted the order. Absent if the store may not deliver this order."}
-        anonymousCounterOrder: {type: boolean, description: 'True for a counter order that has neither a platform nor a resident, whose recipient code the store may read. Otherwise absent.'}
+        anonymousCounterOrder: {type: boolean, description: 'True for an entered order, and a counter order that has neither a platform nor a resident, whose recipient code the store may read. Otherwise absent.'}
         cardPossible: {type: boolean, description: 'True if the payment in `collect` may be made by card. It may always be made in cash. Otherwise absent.'}
         correctableUntil: {type: string, format: date-time, description: 'Until when the carrier can undo the last step, or correct the payment. Absent if there is nothing to correct.'}
         resumable: {type: boolean, description: "True while a returning bag can still be handed over with the recipient's code, because its order is open. Otherwise absent."}

@@ -41,6 +41,12 @@ tags:
     description: Group buying. A store collects orders for one time window, and supplies them only if there are enough.
   - name: RoundBags
     description: Handing out a round's bags by name, and cancelling the orders that staff have entered.
+  - name: Meals
+    description: The menu and portions of a canteen's meal, which is a round.
+  - name: StandingOrders
+    description: What a canteen's regulars order each week.
+  - name: MealOrders
+    description: Turning standing orders into a meal's orders.
   - name: PickupPoints
     description: The places where a store's rounds are handed out, and the residents who organise them.
   - name: Invoices
@@ -1093,7 +1099,8 @@ paths:
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
           description: >-
-            `store_unknown`: not the caller's store, or not confirmed. `round_limits_not_possible`: `mostOrders` is below `fewestOrders`.
+            `store_unknown`: not the caller's store, or not confirmed. `round_limits_not_possible`: `mostOrders` is below `fewestOrders`, or a group buy needs no orders.
+            Meals: `not_a_meal`, `item_not_in_round`, `duplicate_sku`, `meal_exists`: the store has a meal with this title, start and pickup point.
             `round_closes_in_the_past`. `round_closes_too_late`: it closes less than two hours before its window. `item_not_carried`: the store does not sell
             the item online. `round_not_serviceable`: the store could not take an order for this window and point, for example outside its opening hours;
             `detail` gives the reason. `round_needs_staff`: the store is unattended. `pickup_point_unknown`: the store has no such pickup point in use.
@@ -1137,6 +1144,10 @@ paths:
           in: query
           description: 'Only the rounds of this programme, in every state. Default: all rounds.'
           schema: {type: string, format: uuid}
+        - name: kind
+          in: query
+          description: '`group_buy`, `meal` or `any`. Default: `group_buy`.'
+          schema: {type: string, maxLength: 9, pattern: '^(group_buy|meal|any)$'}
         - name: pickupPointId
           in: query
           description: 'Only the rounds at this pickup point, in every state. Default: all rounds.'
@@ -1218,7 +1229,8 @@ paths:
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '422':
           description: >-
-            `round_not_later`: a time is earlier than before. `round_terms_fixed`: another field differs from the round's. As when opening a round:
+            `round_not_later`: a time is earlier than before. `meal_day_fixed`: a meal cannot move to another day. `meal_exists`.
+            `round_terms_fixed`: another field differs from the round's. As when opening a round:
             `round_closes_too_late`, `round_not_serviceable`, `window_in_the_past`, `window_too_far_ahead`, `window_too_short`, `window_too_long`,
             `programme_not_running`, `store_not_in_programme`.
           content:
@@ -1315,8 +1327,8 @@ paths:
       operationId: handOverBag
       summary: Hand over a bag without its code
       description: >-
-        Allowed for the store, its chain and the organiser of the round's pickup point. It completes a pickup at that point, or a pickup that the store has
-        entered. Once the window has begun, the bag need not be marked as ready. The request is idempotent.
+        Allowed for the store, its chain and the organiser of the round's pickup point. It completes a pickup at that point, an entered pickup,
+        or a member's pickup in a meal. The bag need not be marked as ready, except for an organiser before the window. The request is idempotent.
       parameters:
         - {name: ageChecked, in: query, description: 'Whether the store has checked the age of the buyer. Default: false.', schema: {type: boolean}}
       responses:
@@ -1352,7 +1364,7 @@ paths:
       summary: Cancel an entered order
       description: >-
         Allowed for the store, its chain and the organiser of the round's pickup point. The order ends free of charge, as if the store had withdrawn it with
-        `cancelOrder`. The request is idempotent.
+        `cancelOrder`. An organiser can cancel only until the bag is ready or the window begins. The request is idempotent.
       responses:
         '204':
           description: The order is cancelled.
@@ -1362,11 +1374,232 @@ paths:
         '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '409':
           description: >-
-            `order_final`.
+            `bag_packed`, `order_final`.
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
               example: {type: 'urn:yike:problem:order_final', title: The order has ended, status: 409, code: order_final}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}/menu:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+    put:
+      tags: [Meals]
+      operationId: editMenu
+      summary: Change a meal's menu or portions
+      description: >-
+        Allowed for the store, its chain and operators, until the window ends. An omitted field stays as it is. No buyer is notified.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MenuEdit'}
+            example: {menu: 'Braised chicken, greens and rice', portions: [{sku: set-a, quantity: 80}]}
+      responses:
+        '200':
+          description: The meal.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Round'}
+              examples:
+                example: {$ref: '#/components/examples/OpenRound'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: >-
+            `round_over`: the meal was cancelled, or its window has ended. `portions_ordered`: more portions are ordered already.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:portions_ordered', title: More portions are ordered already, status: 409, code: portions_ordered}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `not_a_meal`, `item_not_in_round`, `duplicate_sku`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:not_a_meal', title: Only a meal has a menu and portions, status: 422, code: not_a_meal}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/rounds/{roundId}/standing-orders:
+    parameters:
+      - {$ref: '#/components/parameters/RoundId'}
+    post:
+      tags: [MealOrders]
+      operationId: placeStandingOrders
+      summary: Place a meal's missing standing orders
+      description: >-
+        Allowed for the store and its chain. Send it after opening a meal, and for each open meal after saving a standing order. It places an entered order
+        for each standing order that matches the meal and has none, each in its own transaction. The request is idempotent.
+      responses:
+        '200':
+          description: What was placed, and what was refused.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StandingOrdersPlaced'}
+              example: {placed: 39, refusals: [{standingOrderId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b40, name: Wang Xiulan, code: member_removed}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/standing-orders:
+    post:
+      tags: [StandingOrders]
+      operationId: createStandingOrder
+      summary: Create a standing order
+      description: >-
+        Allowed for the store and its chain. It places no order: see `placeStandingOrders`. It is deleted 90 days after its last order, change or pause.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewStandingOrder'}
+            example: {storeId: 0199b3a0-0000-7000-8000-00000000000a, name: Wang Xiulan, weekdays: [monday, wednesday], lines: [{sku: set-a, quantity: 1}]}
+      responses:
+        '201':
+          description: Created.
+          headers:
+            Location: {description: The URL of the standing order., schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StandingOrder'}
+              examples:
+                example: {$ref: '#/components/examples/StandingOrder'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/IdempotencyConflict'}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `store_unknown`, `card_unknown`, `store_not_in_programme`, `pickup_point_unknown`, `duplicate_sku`, `currency_mismatch`. `place_not_possible`: it
+            has both a pickup point and a delivery. `range_not_possible`: the pause ends before it begins. `delivery_fee_not_possible`: the store does not
+            always deliver itself. `idempotency_key_reused`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:card_unknown', title: No such card, status: 422, code: card_unknown}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    get:
+      tags: [StandingOrders]
+      operationId: listStandingOrders
+      summary: List a store's standing orders, newest first
+      description: >-
+        Allowed for the store and its chain.
+      parameters:
+        - {name: storeId, in: query, required: true, description: The store., schema: {type: string, format: uuid}, example: 0199b3a0-0000-7000-8000-00000000000a}
+        - {$ref: 'common.yaml#/components/parameters/Cursor'}
+        - {$ref: 'common.yaml#/components/parameters/Limit'}
+      responses:
+        '200':
+          description: A page of standing orders.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StandingOrderPage'}
+              example: {items: []}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/standing-orders/{standingOrderId}:
+    parameters:
+      - {name: standingOrderId, in: path, required: true, description: The id of the standing order., schema: {type: string, format: uuid}, example: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b40}
+    get:
+      tags: [StandingOrders]
+      operationId: getStandingOrder
+      summary: Read a standing order
+      description: >-
+        Allowed for the store and its chain.
+      responses:
+        '200':
+          description: The standing order.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StandingOrder'}
+              examples:
+                example: {$ref: '#/components/examples/StandingOrder'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    put:
+      tags: [StandingOrders]
+      operationId: editStandingOrder
+      summary: Change or pause a standing order
+      description: >-
+        Allowed for the store and its chain. In meals that are still open, it cancels the orders that no longer fit, and `placeStandingOrders` then places the
+        new ones. A skipped day stays skipped.
+      parameters:
+        - {$ref: 'common.yaml#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StandingOrderTerms'}
+            example: {name: Wang Xiulan, weekdays: [monday, wednesday], lines: [{sku: set-a, quantity: 1}], pause: {from: '2026-11-23', until: '2026-11-29'}}
+      responses:
+        '200':
+          description: Saved.
+          headers:
+            ETag: {description: 'The version, for `If-Match`.', schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StandingOrder'}
+              examples:
+                example: {$ref: '#/components/examples/StandingOrder'}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '412':
+          description: >-
+            `stale`: the standing order has changed since it was read.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:stale', title: The standing order has changed, status: 412, code: stale}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: >-
+            `store_unknown`, `card_unknown`, `store_not_in_programme`, `pickup_point_unknown`, `duplicate_sku`, `currency_mismatch`. `place_not_possible`: it
+            has both a pickup point and a delivery. `range_not_possible`: the pause ends before it begins. `delivery_fee_not_possible`: the store does not
+            always deliver itself. `idempotency_key_reused`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:card_unknown', title: No such card, status: 422, code: card_unknown}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    delete:
+      tags: [StandingOrders]
+      operationId: removeStandingOrder
+      summary: Remove a standing order
+      description: >-
+        Allowed for the store and its chain. It cancels its orders in meals that are still open.
+      responses:
+        '204':
+          description: Removed.
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/pickup-points:
@@ -3264,6 +3497,7 @@ paths:
       description: Roles `resident` and `agent`. Lists the programmes that run today or start within seven days.
       parameters:
         - {name: residentId, in: query, description: 'The resident for whom an agent acts. Default: the caller.', schema: {type: string, format: uuid}}
+        - {name: day, in: query, description: 'The day whose allowances to list. Default: today.', schema: {type: string, format: date}}
       responses:
         '200':
           description: One entry for each programme.
@@ -4219,7 +4453,7 @@ components:
               value: {type: 'urn:yike:problem:idempotency_key_in_progress', title: A request with this Idempotency-Key is in progress, status: 409, code: idempotency_key_in_progress, fields: [{field: Idempotency-Key, code: in_progress}]}
     QuotingConflict:
       description: >-
-        `round_full`: the round has `mostOrders` orders. `round_closed`: the round takes no more orders. `idempotency_key_in_progress`: a request with this
+        `round_full`: the round has `mostOrders` orders. `round_closed`: the round takes no more orders. `portions_used`: a meal has too few portions left. `idempotency_key_in_progress`: a request with this
         key is still in progress.
       content:
         application/problem+json:
@@ -4232,7 +4466,7 @@ components:
     PlacingConflict:
       description: >-
         `terms_changed`: the total exceeds `totalAtMost`; `detail` gives the total. `idempotency_key_in_progress`: a request with this key is still in
-        progress. `round_already_joined`: the resident has `ordersPerResident` orders in the round. `round_full`: the round has `mostOrders` orders. `round_closed`: the round takes no more orders.
+        progress. `round_already_joined`: the resident has `ordersPerResident` orders in the round. `round_full`: the round has `mostOrders` orders. `round_closed`: the round takes no more orders. `portions_used`: a meal has too few portions left.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -4287,7 +4521,7 @@ components:
         `quote_for_another_basket`, `quote_used`. Test orders: `sandbox_not_possible`: not enabled for this platform, or the outcome is impossible for this
         order. Rounds: `round_unknown`, `round_mismatch`: the kind, store or window is not the round's, `item_not_in_round`, `bag_name_required`,
         `bag_name_not_possible`, `entering_not_allowed`: the caller is neither the store nor the organiser, `entering_not_possible`: an entered order
-        cannot have this field.
+        cannot have this field, `delivery_fee_not_possible`.
         `slot_full`: the store has sold all places in the time slot, also if the order has a quote.
         Delivery without a quote: `no_courier`, `outside_delivery_hours`, `below_minimum_order`: a quote gives the amount and the alternatives.
         Idempotency: `idempotency_key_reused`.
@@ -4456,6 +4690,8 @@ components:
         openedAt: '2026-11-22T02:00:00Z'
     PickupPoint:
       value: {pickupPointId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b39, storeId: 0199b3a0-0000-7000-8000-00000000000a, name: Plane Tree Estate, point: {lat: 31.2311, lng: 121.4752, datum: wgs84}, shareBasisPoints: 1000, createdAt: '2026-11-01T09:00:00Z'}
+    StandingOrder:
+      value: {standingOrderId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b40, storeId: 0199b3a0-0000-7000-8000-00000000000a, name: Wang Xiulan, weekdays: [monday, wednesday], lines: [{sku: set-a, quantity: 1}], meals: [], createdAt: '2026-11-01T09:00:00Z'}
     CancelledRound:
       value: {roundId: 01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b38, storeId: 0199b3a0-0000-7000-8000-00000000000a, storeName: Corner Shop Nanjing Road, title: Navel oranges from the orchard, skus: ['6901234567892'], state: cancelled, reason: round_cancelled, closesAt: '2026-11-23T12:00:00Z', window: {start: '2026-11-24T09:00:00Z', end: '2026-11-24T11:00:00Z'}, fewestOrders: 20, mostOrders: 100, orders: 17, placesLeft: 0, point: {lat: 31.2304, lng: 121.4737}, openedAt: '2026-11-22T02:00:00Z'}
     Programme:
@@ -4583,7 +4819,7 @@ components:
         destination: {$ref: '#/components/schemas/GeoPoint', description: Required except for a pickup ordered at a counter.}
         window: {$ref: '#/components/schemas/TimeWindow', description: 'The requested time window. Default: as soon as possible.'}
         programmeId: {type: string, format: uuid, description: 'Residents, agents and counters only. Buys under this programme, at the prices of the store that `onlyStoreId` or `storeId` names; `unitPrice` is ignored. Default: the programme of `card` or of the round, otherwise none.'}
-        card: {$ref: '#/components/schemas/MemberCard', description: 'Counter orders only. Names the member of a programme. Default: none.'}
+        card: {$ref: '#/components/schemas/MemberCard', description: 'Only for counter orders, and for orders that the store enters. Names the member of a programme. Default: none.'}
         prepaid: {type: boolean, description: 'Whether the order will be paid in advance, online or with credit. Only then can the quote name a vending machine that `onlyStoreId` does not name. Default: false.'}
         test: {type: boolean, description: 'Whether the quote is for a test order. If it cannot be served, it does not count as unmet demand. Only for platforms that may place test orders. Default: false.'}
     BasketLine:
@@ -4696,6 +4932,7 @@ components:
         roundId: {type: string, format: uuid, description: "The round to join. `onlyStoreId` and `window` then default to the round's, and so does the destination of a pickup. Every line must be one of its `skus`, and in stock in full. Default: none."}
         entered: {type: boolean, description: 'Whether the store, or the organiser of the pickup point, enters it for a buyer without an account. It needs `roundId`. The store is then the buyer, and the order is paid in person. An organiser can enter only pickups. Default: false.'}
         bagName: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: 'The name on the bag, such as a flat number and a surname. Required for a pickup at a pickup point. Otherwise only an entered order can have one.'}
+        deliveryFee: {$ref: '#/components/schemas/Price', description: 'Only for a delivery that is entered without a quote, by a store that always delivers itself. The buyer pays this instead of a higher usual fee. Default: the usual fee.'}
         reference: {type: string, minLength: 1, maxLength: 64, pattern: '^[\x21-\x7E]+$', description: The buyer's own reference for the order.}
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines:
@@ -4717,7 +4954,7 @@ components:
         sandbox: {$ref: '#/components/schemas/TestRun', description: 'Makes this a test order. Only for platforms that the operator allows to test. Every order of a test-only platform is a test order, even without this field.'}
         ageConfirmed: {type: boolean, description: 'Whether the buyer has confirmed being of legal age. For age-restricted goods it must be true, and `locker` and `leave_at_door` are rejected. A counter order may omit it. Default: false. Age-restricted goods are always handed over in person.'}
         programmeId: {type: string, format: uuid, description: 'Residents, agents and counters only. Buys under this programme, at the prices of the store that `onlyStoreId` or `storeId` names; `unitPrice` is ignored. Default: the programme of `card` or of the round, otherwise none.'}
-        card: {$ref: '#/components/schemas/MemberCard', description: 'Counter orders only. Names the member of a programme. Default: none.'}
+        card: {$ref: '#/components/schemas/MemberCard', description: 'Only for counter orders, and for orders that the store enters. Names the member of a programme. Default: none.'}
         couponId: {type: string, format: uuid, description: 'Residents and agents only. Takes this coupon off the goods. The order needs `quoteId` and `onlyStoreId`, and has the prices of its quote; `unitPrice` is ignored. Default: none.'}
         couponCode: {$ref: '#/components/schemas/CouponCode', description: 'Counter orders only. Takes the coupon with this code off the goods. The order needs `quoteId`. Default: none.'}
         handedOver: {type: boolean, description: 'Only for a counter pickup under a programme or with a coupon. The buyer takes the goods at once, so the order completes as soon as the store has reserved them, without a pickup code. Default: false.'}
@@ -5009,6 +5246,7 @@ components:
         ownStores: {type: boolean, description: "True if only the stores of the platform's own chain may fulfil the order. Otherwise absent."}
         roundId: {type: string, format: uuid, description: 'The round that the order has joined, if any. The order stays `placed` until that round closes.'}
         entered: {type: boolean, description: 'True if the store or an organiser entered the order, and otherwise absent.'}
+        meal: {type: boolean, description: 'True if the round is a meal, and otherwise absent.'}
         exceptStoreIds: {type: array, items: {type: string, format: uuid}, description: "The stores that the order's quote left out. To find the next store, request a quote without these and `onlyStoreId`. Absent if there are none, and for the store."}
         nextStore: {$ref: '#/components/schemas/NextStore', description: 'Present if the order is `unfulfilled` and another store had all its goods, usually at a higher price. Absent for stores, and for orders of a round or a programme.'}
         quoteId: {type: string, format: uuid, description: 'The quote that the order was placed with, if any.'}
@@ -5401,13 +5639,16 @@ components:
         skus: {type: array, minItems: 1, maxItems: 40, items: {$ref: '#/components/schemas/Sku'}, description: 'The items that buyers can order, at the prices and from the stock of the store.'}
         closesAt: {type: string, format: date-time, description: When the round stops taking orders. At least two hours before the window starts.}
         window: {$ref: '#/components/schemas/TimeWindow', description: 'When the orders are handed out or delivered. It must start within the opening hours, end within 7 days, and last 10 minutes to 24 hours.'}
-        fewestOrders: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The round goes ahead if this many buyers have an authorised order when it closes. Each order without a resident counts as a buyer.}
+        fewestOrders: {type: integer, format: int32, minimum: 0, maximum: 1000, description: The round goes ahead if this many buyers have an authorised order when it closes. Each order without a resident counts as a buyer. Only a meal can have 0.}
         mostOrders: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of orders.}
         ordersPerResident: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'How many places one resident may take. Default: 1.'}
         place: {type: string, minLength: 1, maxLength: 120, pattern: '^[\s\S]*\S[\s\S]*$', description: "Where pickup orders are handed out, such as an estate's gate. Default: at the store."}
         secondPlace: {type: string, maxLength: 120, description: '`place` in a second language. Ignored without `place`. Default: none.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: "The location of `place`, within the store's delivery area. Default: the store's location."}
         pickupPointId: {type: string, format: uuid, description: 'A pickup point of the store. It gives the round its place, position and share, so `place` and `point` must be absent. Default: none.'}
+        kind: {$ref: '#/components/schemas/RoundKind', description: 'Default: `group_buy`. A meal can be twice as far ahead, and can need no orders.'}
+        menu: {type: string, maxLength: 1000, description: 'Meals only. The dishes, as public text. Default: none.'}
+        portions: {type: array, maxItems: 40, items: {$ref: '#/components/schemas/Portions'}, description: 'Meals only. How many portions of an item can be ordered. Default: no limit.'}
         programmeId: {type: string, format: uuid, description: 'Only members of this programme can join, and their orders are under it. It must list the store and all `skus`. Default: anyone can join.'}
         opensToAllAt: {type: string, format: date-time, description: 'Until this time, only members with `first` can join. It needs `programmeId`, and is at most `closesAt`. Default: no head start.'}
     RoundPostponement:
@@ -5421,7 +5662,7 @@ components:
         storeId: {type: string, format: uuid, description: 'If present, it must be unchanged.'}
         title: {type: string, minLength: 1, maxLength: 80, description: 'If present, it must be unchanged.'}
         skus: {type: array, maxItems: 40, items: {$ref: '#/components/schemas/Sku'}, description: 'If present, it must be unchanged.'}
-        fewestOrders: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'If present, it must be unchanged.'}
+        fewestOrders: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'If present, it must be unchanged.'}
         mostOrders: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'If present, it must be unchanged.'}
     RoundState:
       type: string
@@ -5451,6 +5692,10 @@ components:
         secondPlace: {type: string, description: '`place` in a second language, if any.'}
         point: {$ref: '#/components/schemas/GeoPoint', description: 'The location of `place`, or of the store.'}
         pickupPointId: {type: string, format: uuid, description: 'The pickup point at which the round is handed out, if any.'}
+        kind: {$ref: '#/components/schemas/RoundKind', description: Present only for a meal.}
+        menu: {type: string, description: 'The dishes of a meal, if given.'}
+        portions: {type: array, maxItems: 40, items: {$ref: '#/components/schemas/Portions'}, description: 'The limits of a meal, if it has any.'}
+        portionsLeft: {type: array, maxItems: 40, items: {$ref: '#/components/schemas/Portions'}, description: 'What is left of those portions.'}
         programmeId: {type: string, format: uuid, description: The programme whose members alone can join. Absent if anyone can.}
         opensToAllAt: {type: string, format: date-time, description: 'Until this time, only members with `first` can join. Absent if there is no head start.'}
         openedAt: {type: string, format: date-time, description: When the round was opened.}
@@ -5478,6 +5723,7 @@ components:
         fulfilment: {$ref: '#/components/schemas/Fulfilment'}
         lines: {type: array, items: {$ref: '#/components/schemas/RoundSheetLine'}, description: 'The goods as ordered or, after acceptance, as the store supplies them.'}
         due: {$ref: '#/components/schemas/Money', description: The amount that the buyer pays at the pickup. Absent if the store collects nothing.}
+        taken: {$ref: '#/components/schemas/Money', description: 'What the buyer paid at the pickup, before any refund. Present only after such a pickup.'}
         bagName: {type: string, description: The name on the bag. Only a pickup at a pickup point and an entered order have one.}
         entered: {type: boolean, description: 'True if the store or the organiser entered the order, and otherwise absent.'}
         ageRestricted: {type: boolean, description: 'True if the bag has alcohol or tobacco, and otherwise absent.'}
@@ -5492,6 +5738,129 @@ components:
         secondName: {type: string, description: 'The name in a second language, if any.'}
         quantity: {type: integer, format: int32, description: 'The number of units, or of portions of an item that is sold by weight.'}
         weightGrams: {type: integer, format: int64, description: The weight of all portions in grams. Present only for an item that is sold by weight.}
+    RoundKind:
+      type: string
+      description: '`meal`: a meal of a canteen, with a menu and portions. `group_buy`: any other round.'
+      enum: [group_buy, meal]
+    Weekday:
+      type: string
+      description: A day of the week.
+      enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday]
+    Portions:
+      type: object
+      additionalProperties: false
+      required: [sku, quantity]
+      properties:
+        sku: {$ref: '#/components/schemas/Sku'}
+        quantity: {type: integer, format: int32, minimum: 0, maximum: 100000, description: The number of portions.}
+    MenuEdit:
+      type: object
+      additionalProperties: false
+      properties:
+        menu: {type: string, maxLength: 1000, description: 'The dishes, as public text.'}
+        portions: {type: array, maxItems: 40, items: {$ref: '#/components/schemas/Portions'}, description: 'The new limits of all items. An item that is not listed has none.'}
+    StandingDelivery:
+      type: object
+      additionalProperties: false
+      required: [point, address, phone]
+      properties:
+        point: {$ref: '#/components/schemas/GeoPoint', description: Where to deliver.}
+        address: {type: string, minLength: 1, maxLength: 300, pattern: '^[\s\S]*\S[\s\S]*$', description: The address.}
+        phone: {$ref: '#/components/schemas/Phone'}
+        note: {type: string, maxLength: 200, description: 'A note for the hand-over. Default: none.'}
+        fee: {$ref: '#/components/schemas/Price', description: 'The `deliveryFee` of each order. Default: the usual fee.'}
+    StandingPause:
+      type: object
+      additionalProperties: false
+      required: [from]
+      properties:
+        from: {type: string, format: date, description: The first day without an order.}
+        until: {type: string, format: date, description: 'The last day without an order. Default: until the pause is removed.'}
+    NewStandingOrder:
+      type: object
+      additionalProperties: false
+      required: [storeId, name, weekdays, lines]
+      properties:
+        storeId: {type: string, format: uuid, description: The canteen.}
+        name: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: The name on the orders' bags.}
+        card: {$ref: '#/components/schemas/MemberCard', description: 'The card of a member of a programme. The standing order keeps the member, so it outlasts the card. Default: no member.'}
+        meal: {type: string, maxLength: 80, description: 'The title of the meals that it applies to. Default: any meal that has its items, at most one a day.'}
+        weekdays: {type: array, minItems: 1, maxItems: 7, items: {$ref: '#/components/schemas/Weekday'}, description: "The days on which it applies, in the city's time zone."}
+        lines: {type: array, minItems: 1, maxItems: 40, items: {$ref: '#/components/schemas/Portions'}, description: What each order has.}
+        pickupPointId: {type: string, format: uuid, description: 'The pickup point whose meals it applies to. Default: the meals at the store.'}
+        delivery: {$ref: '#/components/schemas/StandingDelivery', description: 'Default: the regular collects the meal.'}
+        pause: {$ref: '#/components/schemas/StandingPause', description: 'Default: none.'}
+    StandingOrderTerms:
+      type: object
+      additionalProperties: false
+      required: [name, weekdays, lines]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: The name on the orders' bags.}
+        card: {$ref: '#/components/schemas/MemberCard', description: 'The card of a member of a programme. The standing order keeps the member, so it outlasts the card. Omit it to keep the member; null removes the member.'}
+        meal: {type: string, maxLength: 80, description: 'The title of the meals that it applies to. Default: any meal that has its items, at most one a day.'}
+        weekdays: {type: array, minItems: 1, maxItems: 7, items: {$ref: '#/components/schemas/Weekday'}, description: "The days on which it applies, in the city's time zone."}
+        lines: {type: array, minItems: 1, maxItems: 40, items: {$ref: '#/components/schemas/Portions'}, description: What each order has.}
+        pickupPointId: {type: string, format: uuid, description: 'The pickup point whose meals it applies to. Default: the meals at the store.'}
+        delivery: {$ref: '#/components/schemas/StandingDelivery', description: 'Default: the regular collects the meal.'}
+        pause: {$ref: '#/components/schemas/StandingPause', description: 'Default: none.'}
+    StandingOrder:
+      type: object
+      required: [standingOrderId, storeId, name, weekdays, lines, meals, createdAt]
+      properties:
+        standingOrderId: {type: string, format: uuid, description: The id of the standing order.}
+        storeId: {type: string, format: uuid, description: The canteen.}
+        name: {type: string, minLength: 1, maxLength: 40, pattern: '^[\s\S]*\S[\s\S]*$', description: The name on the orders' bags.}
+        memberName: {type: string, description: 'The name of the member, if it has one.'}
+        memberRemoved: {type: boolean, description: 'True if the office has removed that member, so that no order is placed. Otherwise absent.'}
+        meal: {type: string, maxLength: 80, description: 'The title of the meals that it applies to. Default: any meal that has its items, at most one a day.'}
+        weekdays: {type: array, minItems: 1, maxItems: 7, items: {$ref: '#/components/schemas/Weekday'}, description: "The days on which it applies, in the city's time zone."}
+        lines: {type: array, minItems: 1, maxItems: 40, items: {$ref: '#/components/schemas/Portions'}, description: What each order has.}
+        pickupPointId: {type: string, format: uuid, description: 'The pickup point whose meals it applies to. Default: the meals at the store.'}
+        delivery: {$ref: '#/components/schemas/StandingDelivery', description: 'Default: the regular collects the meal.'}
+        pause: {$ref: '#/components/schemas/StandingPause', description: 'Default: none.'}
+        meals: {type: array, items: {$ref: '#/components/schemas/StandingMeal'}, description: 'The meals since yesterday that it has an order in, and the coming ones that it matches, earliest first.'}
+        createdAt: {type: string, format: date-time, description: When it was created.}
+    StandingMeal:
+      type: object
+      required: [roundId, start, open]
+      properties:
+        roundId: {type: string, format: uuid, description: The meal.}
+        start: {type: string, format: date-time, description: The start of its window.}
+        open: {type: boolean, description: Whether the meal still takes orders.}
+        orderId: {type: string, format: uuid, description: 'The order. Absent if it is missing. To skip the day, cancel it with `cancelEnteredOrder`.'}
+        state: {$ref: '#/components/schemas/OrderState', description: The state of that order.}
+        notReceived: {type: boolean, description: 'True if the delivery has failed or the meal was not collected, and otherwise absent.'}
+    StandingOrderPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StandingOrder'}, description: The standing orders on this page.}
+        nextCursor: {type: string, description: Absent on the last page.}
+    StandingOrdersPlaced:
+      type: object
+      required: [placed, refusals]
+      properties:
+        placed: {type: integer, format: int32, description: The number of orders that this request placed.}
+        refusals: {type: array, items: {$ref: '#/components/schemas/StandingOrderRefusal'}, description: The standing orders that still have no order.}
+    StandingOrderRefusal:
+      type: object
+      required: [standingOrderId, name, code]
+      properties:
+        standingOrderId: {type: string, format: uuid, description: The standing order.}
+        name: {type: string, description: Its name.}
+        code: {type: string, description: 'A problem code of `placeOrder`; `member_removed`; or `subsidy_used`, because a member is never charged the full price unasked.'}
+    MemberOrder:
+      type: object
+      required: [orderId, roundId, state, fulfilment, start, lines]
+      properties:
+        orderId: {type: string, format: uuid, description: The order.}
+        roundId: {type: string, format: uuid, description: Its meal.}
+        state: {$ref: '#/components/schemas/OrderState'}
+        fulfilment: {$ref: '#/components/schemas/Fulfilment'}
+        start: {type: string, format: date-time, description: The start of its window.}
+        place: {type: string, description: Where it is handed out. Absent for the store and for a delivery.}
+        lines: {type: array, items: {$ref: '#/components/schemas/Portions'}, description: The goods.}
+        due: {$ref: '#/components/schemas/Money', description: What the member pays at the hand-over. Absent if nothing.}
     NewPickupPoint:
       type: object
       additionalProperties: false
@@ -6107,6 +6476,7 @@ components:
         from: {type: string, format: date, description: "The first day, in the city's time zone."}
         until: {type: string, format: date, description: 'The last day. Default: no end.'}
         period: {$ref: '#/components/schemas/ProgrammePeriod'}
+        weekdays: {type: array, maxItems: 7, items: {$ref: '#/components/schemas/Weekday'}, description: 'The days on which it applies. Default: every day.'}
         goods: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/ProgrammeGood'}, description: The only items that an order under the programme can have.}
     Programme:
       type: object
@@ -6120,6 +6490,7 @@ components:
         from: {type: string, format: date, description: "The first day, in the city's time zone."}
         until: {type: string, format: date, description: 'The last day. Default: no end.'}
         period: {$ref: '#/components/schemas/ProgrammePeriod'}
+        weekdays: {type: array, maxItems: 7, items: {$ref: '#/components/schemas/Weekday'}, description: 'The days on which it applies. Default: every day.'}
         goods: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/ProgrammeGood'}, description: The only items that an order under the programme can have.}
         createdAt: {type: string, format: date-time, description: When the programme was created.}
     ProgrammePage:
@@ -6221,6 +6592,8 @@ components:
         subsidy: {$ref: '#/components/schemas/Money', description: The subsidy for each period.}
         subsidyLeft: {$ref: '#/components/schemas/Money', description: What is left of it in this period.}
         goods: {type: array, items: {$ref: '#/components/schemas/AllowanceGood'}, description: The programme's goods.}
+        weekdays: {type: array, items: {$ref: '#/components/schemas/Weekday'}, description: 'The days on which the programme applies; `subsidyLeft` is 0 on the others. Absent for every day.'}
+        orders: {type: array, items: {$ref: '#/components/schemas/MemberOrder'}, description: "For a store: the member's open orders under the programme in its meals, earliest first. Absent if there are none."}
     AllowanceGood:
       type: object
       required: [sku]

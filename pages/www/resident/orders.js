@@ -58,7 +58,13 @@ export function stageOf(order) {
   const { state, delivery, fulfilment, payment, locker } = order;
   if (isUnpaid(order)) return 'unpaid';
   if (state === 'placed')
-    return payment?.status === 'pending' ? 'paying' : order.roundId ? 'joined' : order.window ? 'scheduled' : 'seeking';
+    return payment?.status === 'pending'
+      ? 'paying'
+      : order.roundId && !order.meal
+        ? 'joined'
+        : order.window
+          ? 'scheduled'
+          : 'seeking';
   if (state === 'offered') return 'seeking';
   if (state === 'completed')
     return fulfilment === 'pickup' ? 'fetched' : locker?.state === 'stored' ? 'stored' : 'completed';

@@ -11,3 +11,12 @@ export const lessSubsidy = (rest, subsidy) =>
 
 /** @param {string} card */
 export const inFours = card => card.replace(/(\d{4})(?=\d)/g, '$1 ');
+
+/**
+ * Whether a programme applies on a day's weekday.
+ * @param {{weekdays?: string[]}} programme
+ * @param {string} day
+ */
+export const appliesOn = ({ weekdays }, day) =>
+  !weekdays?.length ||
+  weekdays.includes(new Date(day).toLocaleDateString('en', { weekday: 'long', timeZone: 'UTC' }).toLowerCase());

@@ -6,7 +6,7 @@ import { allOf } from './lists.js';
 import { html, nothing, redraw } from './render.js';
 import { marketCard } from './markets/markets.js';
 import { texts } from './markets/texts.js';
-import { roundCard } from './rounds/card.js';
+import { canteenCard, roundCard } from './rounds/card.js';
 
 const festivals = lazyView(
   () => import('./coupons/week.js'),
@@ -29,14 +29,20 @@ const nearestFirst = (rounds, point) =>
   [...rounds].sort((one, other) => distance(point, one.point) - distance(point, other.point));
 
 /**
- * Keeps only the first of the rounds that a store has opened alike at several pickup points.
+ * Keeps only the first of the rounds that a store has opened alike at several pickup points, and a canteen's next meal.
  * @param {import('../types.js').Round[]} rounds
  */
 function onePerOffer(rounds) {
   const offers = rounds.map(each =>
-    each.pickupPointId ? each.storeId + each.title + each.window.start : each.roundId,
+    each.kind ? each.storeId : each.pickupPointId ? each.storeId + each.title + each.window.start : each.roundId,
   );
-  return rounds.filter((_, at) => offers.indexOf(offers[at] ?? '') === at);
+  const nextMeal = (/** @type {string} */ storeId) =>
+    rounds
+      .filter(each => each.kind && each.storeId === storeId)
+      .sort((one, other) => Date.parse(one.window.start) - Date.parse(other.window.start))[0];
+  return rounds
+    .filter((_, at) => offers.indexOf(offers[at] ?? '') === at)
+    .map(each => (each.kind && nextMeal(each.storeId)) || each);
 }
 
 /**
@@ -58,14 +64,14 @@ export function festivalsNear(point, read) {
  */
 export function thisWeek(point, read, festivalRows = festivalsNear(point, read)) {
   const rounds = onePerOffer(
-    nearestFirst(read(allOf(`/v1/rounds?lat=${point.lat}&lng=${point.lng}`))?.items ?? [], point),
+    nearestFirst(read(allOf(`/v1/rounds?lat=${point.lat}&lng=${point.lng}&kind=any`))?.items ?? [], point),
   );
   const markets = read(`/v1/markets?lat=${point.lat}&lng=${point.lng}&withinDays=7`)?.items ?? [];
   const events = [...festivalRows, ...markets.map(marketCard)];
   return rounds.length || events.length
     ? html`<section class="stack" aria-labelledby="week-nearby">
         <h2 id="week-nearby">${texts.thisWeek}</h2>
-        ${rounds.slice(0, shownRounds).map(roundCard)}${
+        ${rounds.slice(0, shownRounds).map(round => (round.kind ? canteenCard : roundCard)(round))}${
           rounds.length > shownRounds ? html`<button @click=${showMoreRounds}>${texts.moreRounds}</button>` : nothing
         }${
           events.length

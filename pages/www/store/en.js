@@ -15,6 +15,8 @@ export default {
     sales: 'Sales and payouts',
     rounds: 'Group buys',
     points: 'Pickup points',
+    menu: 'Canteen menu',
+    regulars: 'Regulars',
     coupons: 'Coupons',
     ratings: 'Ratings and invoices',
     settings: 'Device and account',

@@ -315,7 +315,11 @@ function roundsNote() {
   const folded = [...inState('accepted'), ...inState('ready')].filter(isFolded);
   return folded.length
     ? html`<p class="note">
-        <span><a href="#/rounds/${folded[0]?.roundId}">${texts.ofRounds(folded.length)}</a></span>
+        <span
+          ><a href="#/rounds/${folded.every(({ roundId }) => roundId === folded[0]?.roundId) ? folded[0]?.roundId : ''}"
+            >${texts.ofRounds(folded.length)}</a
+          ></span
+        >
         <label class="tick"
           ><input
             type="checkbox"

@@ -17,6 +17,8 @@ export default {
     sales: 'Vendas e pagamentos',
     rounds: 'Compras em grupo',
     points: 'Pontos de levantamento',
+    menu: 'Ementa da cantina',
+    regulars: 'Clientes habituais',
     coupons: 'Cupões',
     ratings: 'Avaliações e faturas',
     settings: 'Dispositivo e conta',

@@ -20,7 +20,7 @@ import { texts } from './texts.js';
 const TABS = /** @type {const} */ ([
   ['orders', 'bell', ['', 'coming', 'history']],
   ['stock', 'shelf', ['stock']],
-  ['deals', 'card', ['rounds', 'points', 'coupons']],
+  ['deals', 'card', ['rounds', 'points', 'menu', 'regulars', 'coupons']],
   ['sales', 'till', ['sales', 'sold', 'ratings']],
   ['settings', 'user', ['settings', 'handling', 'hours', 'store', 'link']],
 ]);
@@ -39,6 +39,12 @@ const sold = lazyView(() => import('./till/sold.js'));
 const ratings = lazyView(() => import('./ratings/ratings.js'));
 const rounds = lazyView(() => import('./rounds/rounds.js'));
 const points = lazyView(() => import('./points/points.js'));
+const menu = lazyView(() => import('./menu/menu.js'));
+const regulars = lazyView(() => import('./regulars/regulars.js'));
+const regularNotes = lazyView(
+  () => import('./regulars/list.js'),
+  () => /** @type {unknown} */ (nothing),
+);
 const coupons = lazyView(() => import('./coupons/campaigns.js'));
 const counter = lazyView(() => import('./counter.js'));
 const members = lazyView(() => import('./members/members.js'));
@@ -75,6 +81,9 @@ const VIEWS = {
   sold: () => sold(module => module.soldPage()),
   rounds: () => rounds(module => module.roundsPage(...currentHash().split('/').slice(2))),
   points: () => points(module => module.pointsPage(...currentHash().split('/').slice(2))),
+  menu: () => menu(module => module.menuPage(...currentHash().split('/').slice(2))),
+  regulars: () =>
+    storeState.servesOrders ? regulars(module => module.regularsPage(...currentHash().split('/').slice(2))) : orders(),
   coupons: () => coupons(module => module.campaignsPage()),
   ratings: () => ratings(module => module.ratingsPage()),
   settings: () => settings(module => module.settingsPage()),
@@ -101,7 +110,8 @@ const tabOf = view => TABS.find(([, , views]) => views.some(each => each === vie
 function viewTabs(view) {
   const tab = tabOf(view);
   const siblings = /** @type {readonly (keyof typeof texts.views)[]} */ (tab?.[2] ?? []).filter(
-    each => each !== 'handling' || !storeState.profile?.unattended,
+    each =>
+      (each !== 'handling' || !storeState.profile?.unattended) && (each !== 'regulars' || storeState.servesOrders),
   );
   return tab && siblings.length > 1
     ? html`<nav class="views" aria-label=${texts.tabs[tab[0]]}>
@@ -180,9 +190,10 @@ function page() {
   const ownHours = storeState.profile?.hours;
   const closure = !name && ownHours?.holidays?.length ? holidays(module => module.holidayNote(ownHours)) : nothing;
   const warnings = managesAlerts() ? alerts(module => module.alertNotes(!name)) : nothing;
+  const unfed = !name && storeState.servesOrders ? regularNotes(module => module.boardNotes()) : nothing;
   return html`${bar(
     name,
-    html`${statusNotes}${newOrderLink}${notices}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${closure}${warnings}${
+    html`${statusNotes}${newOrderLink}${unfed}${notices}${delivers ? deliver(module => module.tripLink()) : nothing}${reviewNote(name)}${closure}${warnings}${
       storeState.profile?.unattended ? html`<p class="note">${texts.machine}</p>` : nothing
     }`,
   )}${(VIEWS[name] ?? orders)()}`;

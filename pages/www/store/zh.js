@@ -12,6 +12,8 @@ export default {
     sales: '销售与结算',
     rounds: '团购',
     points: '自提点',
+    menu: '食堂菜单',
+    regulars: '长期订餐',
     coupons: '优惠券',
     ratings: '评价与发票',
     settings: '本机与账号',

@@ -24,7 +24,17 @@ test('suggests what comes before the goods as the name', () => {
     'Max, flat 12: 2 x eggs': 'Max, flat 12',
     'Ann 4B 2 oranges': 'Ann 4B',
     '8号楼 103 刘姐': '8号楼 103 刘姐',
+    '张老师 3栋135 橙子1': '张老师 3栋135',
+    '李四包子铺 鸡蛋1': '李四包子铺',
+    '周 13812345678 6-202 鸡蛋1': '周 6-202',
   };
 
   for (const [entry, name] of Object.entries(names)) assert.equal(suggestedName(entry, items), name, entry);
+});
+
+test('takes neither a price list nor a weight for an entry', () => {
+  assert.deepEqual(entriesOf('1. 鸡蛋 32元\n2. 橙子 ¥9.9\n1. 林 鸡蛋1\n2.5斤橙子\n2. 王 鸡蛋2'), [
+    '林 鸡蛋1 2.5斤橙子',
+    '王 鸡蛋2',
+  ]);
 });

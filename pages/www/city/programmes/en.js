@@ -98,4 +98,6 @@ export default {
   mostOrders: 'Most orders',
   headStart: 'Head start for priority members, in minutes',
   roundState: (count, day) => `${many(count, 'order', 'orders')} · hand-over on ${day}`,
+  weekdays: 'Days on which it applies',
+  chooseDays: 'Choose at least one day.',
 };

@@ -99,4 +99,6 @@ export default {
   mostOrders: 'Máximo de encomendas',
   headStart: 'Avanço dos membros prioritários, em minutos',
   roundState: (count, day) => `Encomendas: ${count} · entrega a ${day}`,
+  weekdays: 'Dias em que se aplica',
+  chooseDays: 'Escolha pelo menos um dia.',
 };

@@ -8,6 +8,7 @@ import { redraw, html, icon, live, nothing, repeat, showToast } from '../../shar
 import { polledByKey } from '../../shared/polling.js';
 import { inLanguage } from '../../shared/names.js';
 import { UserError, localDate, formatMoney, errorMessage, commonTexts } from '../../shared/i18n.js';
+import { DAYS } from '../../shared/hours.js';
 import { getJson, pageOf } from '../../shared/lists.js';
 import { loadingOrError } from '../parts.js';
 import { offices, programmes, storeName } from './sources.js';
@@ -124,6 +125,8 @@ async function submit(current, typed) {
   const answers = await parseFormValues(current.goods.flatMap(goodFields), typed);
   const { name, secondName, from = '', until, period } = answers;
   if (!current.storeIds.length || !current.goods.length) throw new UserError(texts.incomplete);
+  const weekdays = DAYS.filter(day => answers[day]);
+  if (!weekdays.length) throw new UserError(texts.chooseDays);
   if (until && until < from) throw new UserError(texts.untilTooEarly);
   if (!current.platformId) {
     current.platformId = (
@@ -150,6 +153,7 @@ async function submit(current, typed) {
     platformId: current.platformId,
     storeIds: current.storeIds,
     goods,
+    weekdays,
   };
   const { programmeId } = await (current.id
     ? requestWithRetry('PUT', `/v1/programmes/${current.id}`, body, { match: current.match })
@@ -173,6 +177,22 @@ function save(current, event) {
     }),
   );
 }
+
+/** @param {Form} current */
+const weekdaysPart = ({ saved }) =>
+  html`<fieldset>
+    <legend>${texts.weekdays}</legend>
+    <div class="row wrap">
+      ${DAYS.map((day, at) =>
+        formField({
+          name: day,
+          label: commonTexts.days[at] ?? day,
+          kind: 'tick',
+          value: !saved?.weekdays?.length || saved.weekdays.includes(day),
+        }),
+      )}
+    </div>
+  </fieldset>`;
 
 /** @param {Form} current */
 const officePart = current =>
@@ -280,7 +300,7 @@ export function termsSection(programme) {
       <div class="card"><p class="ghost"></p></div>`;
   return html`<form class="stack" @submit=${(/** @type {SubmitEvent} */ event) => save(current, event)}>
     <section class="card">
-      ${mainFields(current).map(formField)}${current.saved ? nothing : officePart(current)}
+      ${mainFields(current).map(formField)}${weekdaysPart(current)}${current.saved ? nothing : officePart(current)}
     </section>
     ${storesCard(current.storeIds, storeIds => edit(current, { storeIds }))}${current.storeIds.length ? goodsPart(current) : nothing}${error}
     <button class="go big" ?disabled=${isRunning('programme')}>${commonTexts.save}</button>

@@ -94,4 +94,6 @@ export default {
   mostOrders: '最多订单数',
   headStart: '优先对象可提前下单的分钟数',
   roundState: (/** @type {number} */ count, /** @type {string} */ day) => `${count} 单 · ${day} 交付`,
+  weekdays: '每周适用的日子',
+  chooseDays: '请至少选择一天。',
 };

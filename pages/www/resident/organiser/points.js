@@ -93,7 +93,7 @@ const rank = ({ state, window }) => {
 /** @param {Point} point */
 function roundCards({ pickupPointId }) {
   const from = new Date(startOfDay(addDays(localDate(now()), 1 - KEPT_DAYS))).toISOString();
-  return withFullList(`/v1/rounds?pickupPointId=${pickupPointId}&from=${from}`, rounds =>
+  return withFullList(`/v1/rounds?pickupPointId=${pickupPointId}&from=${from}&kind=any`, rounds =>
     rounds.length
       ? html`${[...rounds].sort((one, other) => rank(one) - rank(other)).map(roundCard)}`
       : html`<p class="card soft">${texts.noRounds}</p>`,

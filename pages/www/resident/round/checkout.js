@@ -9,7 +9,7 @@ import { paymentView } from '../shop/checkout/payment.js';
 import { addressListView } from '../shop/address-list.js';
 import { currentAddress } from '../shop/addresses.js';
 import { texts as shopTexts } from '../shop/texts.js';
-import { texts } from './texts.js';
+import { rulesOf, texts } from './texts.js';
 
 const newDoor = lazyPage(() => import('../shop/new-address.js'));
 
@@ -58,6 +58,6 @@ export function checkoutView(round, step) {
   if (step === 'payment') return paymentView();
   return checkView({
     place: html`${row('pin', placeText(round), titleOf(round))}${round.pickupPointId ? bagNameRow() : nothing}`,
-    time: row('clock', windowText(round), texts.rules),
+    time: row('clock', windowText(round), rulesOf(round)),
   });
 }

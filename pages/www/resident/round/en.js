@@ -14,4 +14,11 @@ export default {
   bagName: 'Name on your bag',
   bagNameHint: 'The organiser and the store see it. You collect your bag by this name.',
   bagNameExample: 'Such as 12-606 Lin',
+  order: 'Order',
+  ordered: 'You have ordered',
+  soldOut: 'Sold out',
+  noMenu: 'The next menu is not published yet',
+  portionsLeft: n => `${n} ${n === 1 ? 'portion' : 'portions'} left`,
+  freeToCancel: 'You can cancel for free until the cut-off.',
+  toWeek: 'See the week’s menu',
 };

@@ -1,9 +1,19 @@
 /// The round of an order, on the order's page.
 import { html, nothing } from '../../shared/render.js';
 import { cachedResource } from '../../shared/polling.js';
-import { canJoin, closingChip, isOpen, progress, roundPage, shareButton, titleOf } from '../../shared/rounds/round.js';
+import {
+  canJoin,
+  closingChip,
+  dishesOf,
+  isOpen,
+  progress,
+  roundPage,
+  shareButton,
+  titleOf,
+  weekPage,
+} from '../../shared/rounds/round.js';
 import { hasEnded } from '../orders.js';
-import { texts } from './texts.js';
+import { rulesOf, texts } from './texts.js';
 
 /** How long the round's order count is cached, in ms. Other buyers' orders send no event to this page. */
 const FRESH_FOR = 5000;
@@ -19,11 +29,14 @@ export function joinedPart(order) {
       <h2>${titleOf(round)}</h2>
       ${closingChip(round)}
     </div>
-    ${progress(round)} ${isOpen(round) && !hasEnded(order) ? html`<p class="soft">${texts.rules}</p>` : nothing}
+    ${dishesOf(round)}${progress(round)}
+    ${isOpen(round) && !hasEnded(order) ? html`<p class="soft">${rulesOf(round)}</p>` : nothing}
     ${
-      canJoin(round)
-        ? html`${shareButton(round)}<a class="button plain" href=${roundPage(round)}>${texts.toRound}</a>`
-        : nothing
+      round.kind
+        ? html`<a class="button plain" href=${weekPage(round.storeId)}>${texts.toWeek}</a>`
+        : canJoin(round)
+          ? html`${shareButton(round)}<a class="button plain" href=${roundPage(round)}>${texts.toRound}</a>`
+          : nothing
     }
   </section>`;
 }

@@ -39,5 +39,5 @@ export const pointView = id => ({
   title: roundsTexts.groupBuy,
   back: '/resident/',
   layout: 'snug',
-  content: withFullList(`/v1/rounds?pickupPointId=${encodeURIComponent(id)}&from=${from}`, content),
+  content: withFullList(`/v1/rounds?pickupPointId=${encodeURIComponent(id)}&from=${from}&kind=any`, content),
 });

@@ -16,4 +16,11 @@ export default {
   bagName: 'Nome no seu saco',
   bagNameHint: 'Quem organiza e a loja veem-no. Levanta o saco com este nome.',
   bagNameExample: 'Por exemplo, 3.º Esq. Ana',
+  order: 'Encomendar',
+  ordered: 'Já encomendou',
+  soldOut: 'Esgotado',
+  noMenu: 'A próxima ementa ainda não foi publicada',
+  portionsLeft: n => `${n === 1 ? 'Resta' : 'Restam'} ${n} ${n === 1 ? 'dose' : 'doses'}`,
+  freeToCancel: 'Pode cancelar sem custos até à hora limite.',
+  toWeek: 'Ver a ementa da semana',
 };

@@ -11,4 +11,11 @@ export default {
   bagName: '取货名',
   bagNameHint: '团长和门店可以看到，取货时报这个名字。',
   bagNameExample: '例如 12-606 林',
+  order: '订这一餐',
+  ordered: '已预订',
+  soldOut: '已订完',
+  noMenu: '新的菜单还没有发布',
+  portionsLeft: (/** @type {number} */ n) => `还剩 ${n} 份`,
+  freeToCancel: '截单前可免费取消。',
+  toWeek: '查看一周菜单',
 };

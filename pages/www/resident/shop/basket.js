@@ -92,8 +92,8 @@ export const supplyOf = line => (line && plan.supplies.get(lineKey(line))) ?? {}
 /**
  * The round or vending machine that the cart belongs to, if any. Each has its own cart, and `point` is its pickup place.
  * `storeId` is the store whose page is open, which shares the shop's cart. `hasProgramme` is set for a round with a
- * programme of its own.
- * @type {{roundId: string, machineId: string, storeId: string, hasProgramme?: boolean, hasBagNames?: boolean, point?: {lat: number, lng: number}}}
+ * programme of its own, and `day` is the round's.
+ * @type {{roundId: string, machineId: string, storeId: string, hasProgramme?: boolean, hasBagNames?: boolean, day?: string, point?: {lat: number, lng: number}}}
  */
 export const scope = { roundId: '', machineId: '', storeId: '' };
 

@@ -186,7 +186,10 @@ function opening(at) {
   );
 }
 
-export const allowancesPath = () => (me.isAgent ? `/v1/allowances?residentId=${me.id}` : '/v1/allowances');
+export function allowancesPath() {
+  const query = [me.isAgent && `residentId=${me.id}`, scope.day && `day=${scope.day}`].filter(Boolean).join('&');
+  return `/v1/allowances${query && `?${query}`}`;
+}
 
 /** Why no store delivers now although one is open. */
 export const noDeliveryReason = () =>

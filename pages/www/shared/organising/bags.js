@@ -106,6 +106,14 @@ const isWaiting = ({ state, orderId }) => !['completed', 'returned'].includes(st
  * @param {Bag} bag
  * @param {boolean} isStore
  */
+const canCancel = ({ window }, bag, isStore) =>
+  bag.entered && isWaiting(bag) && (isStore || (bag.state !== 'ready' && now() < Date.parse(window.start)));
+
+/**
+ * @param {Round} round
+ * @param {Bag} bag
+ * @param {boolean} isStore
+ */
 function action(round, bag, isStore) {
   const chip = (/** @type {string} */ text) => html`<span class="chip off">${text}</span>`;
   if (bag.state === 'returned') return html`<span class="chip hot">${texts.notCollected}</span>`;
@@ -132,17 +140,18 @@ function action(round, bag, isStore) {
  */
 function bagRow(round, bag, isStore) {
   const facts = html`<b>${bag.bagName}${bag.number ? html` <span class="soft">#${bag.number}</span>` : nothing}</b
-    ><span class="line">${goodsText(bag.lines)}</span
-    >${bag.missing?.length ? html`<small class="hot">${texts.missing(goodsText(bag.missing))}</small>` : nothing}${
+    >${bag.lines.map(line => html`<span class="line">${goodsText([line])}</span>`)}${bag.missing?.length ? html`<small class="hot">${texts.missing(goodsText(bag.missing))}</small>` : nothing}${
       bag.due
         ? html`<b class="hot">${texts.collect(formatMoney(bag.due))}</b>`
-        : isWaiting(bag)
-          ? html`<small>${texts.paid}</small>`
-          : nothing
+        : bag.taken
+          ? html`<small>${texts.taken(formatMoney(bag.taken))}</small>`
+          : isWaiting(bag)
+            ? html`<small>${texts.paid}</small>`
+            : nothing
     }`;
   return html`<li class=${isWaiting(bag) ? '' : 'over'}>
     ${
-      bag.entered && isWaiting(bag)
+      canCancel(round, bag, isStore)
         ? html`<button class="grow bag" aria-haspopup="dialog" @click=${() => askToCancel(round, bag)}>
             ${facts}
           </button>`
@@ -211,7 +220,7 @@ export function bagsView(round, sheet, isStore = false) {
             )}
           </ul>
           ${shown.length ? nothing : html`<p class="soft">${commonTexts.noChoices}</p>`}
-          ${bags.some(bag => bag.entered && isWaiting(bag)) ? html`<p class="soft">${texts.howToCancel}</p>` : nothing}
+          ${bags.some(bag => canCancel(round, bag, isStore)) ? html`<p class="soft">${texts.howToCancel}</p>` : nothing}
         </section>`
       : html`<p class="card soft">${texts.noBags}</p>`
   }${

@@ -69,4 +69,5 @@ export default {
   noFigures: 'No organiser has figures in this period.',
   reportMeans:
     'The share applies to the goods that were handed over, less refunds. A refund counts on its own day, and the store pays it. The store and the organiser settle with each other, and Yike does not record that payment.',
+  taken: sum => `${sum} taken`,
 };

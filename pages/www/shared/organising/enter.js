@@ -18,8 +18,8 @@ import { texts } from './texts.js';
 /** @typedef {ReturnType<typeof itemsOf>[number]} Item */
 /** @typedef {{key: string, text: string, name: string, counts: Record<string, number>}} Row `key` is the idempotency key */
 /**
- * @typedef {{rows: Row[], known: Row[], done: string[]}} Draft the first of `rows` is on the screen. `known` are rows
- *   that seem to have a bag already, and `done` the texts that were entered or skipped
+ * @typedef {{rows: Row[], known: Row[]}} Draft the first of `rows` is on the screen. `known` were entered or skipped
+ *   before
  */
 
 await loadStyles(new URL('organising.css', import.meta.url));
@@ -43,7 +43,7 @@ const newRow = (text = '', name = '') => ({ key: newIdempotencyKey(), text, name
  * @returns {Draft & {rows: [Row, ...Row[]]}}
  */
 function draftOf({ roundId }, change) {
-  const draft = loadDraft(`entering ${roundId}`) ?? { rows: [newRow()], known: [], done: [] };
+  const draft = loadDraft(`entering ${roundId}`) ?? { rows: [newRow()], known: [] };
   change?.(draft);
   if (!draft.rows.length) draft.rows.push(newRow());
   saveDraft(`entering ${roundId}`, draft);
@@ -58,19 +58,36 @@ function draftOf({ roundId }, change) {
 const hasBag = ({ bags }, name) =>
   Boolean(name) && bags.some(bag => comparable(bag.bagName ?? '') === comparable(name));
 
+/** The device remembers this many lines that were entered or skipped, also when the tab is closed. */
+const REMEMBERED_LINES = 2000;
+
+/** @returns {number[]} */
+const doneLines = () => JSON.parse(localStorage.getItem('entered lines') ?? '[]');
+
+/**
+ * A line is remembered by a checksum, so that no neighbour's name stays on the device.
+ * @param {Round} round
+ * @param {Row} row
+ */
+const checksumOf = ({ roundId }, { text }) =>
+  [...(roundId + text)].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % (2 ** 47 - 115), 0);
+
 /**
  * Makes rows of a list. The list grows all day, so the entries of an earlier paste are set aside.
  * @param {Round} round
- * @param {Sheet} sheet
  * @param {Item[]} items
  * @param {string} list
  */
-const readList = (round, sheet, items, list) =>
+const readList = (round, items, list) =>
   draftOf(round, draft => {
     const names = items.flatMap(({ name, secondName = '' }) => [name, secondName]);
     const rows = entriesOf(list).map(text => newRow(text, suggestedName(text, names)));
-    const isKnown = (/** @type {Row} */ row) => draft.done.includes(row.text) || hasBag(sheet, row.name);
-    Object.assign(draft, { rows: rows.filter(row => !isKnown(row)), known: rows.filter(isKnown) });
+    const done = doneLines();
+    // A neighbour may order the same again, so each remembered line stands for one entry.
+    const known = rows.filter(
+      row => done.includes(checksumOf(round, row)) && done.splice(done.indexOf(checksumOf(round, row)), 1),
+    );
+    Object.assign(draft, { rows: rows.filter(row => !known.includes(row)), known });
   });
 
 /**
@@ -80,7 +97,11 @@ const readList = (round, sheet, items, list) =>
 const finish = (round, row) =>
   draftOf(round, draft => {
     error = '';
-    draft.done.push(row.text);
+    if (row.text)
+      localStorage.setItem(
+        'entered lines',
+        JSON.stringify([...doneLines(), checksumOf(round, row)].slice(-REMEMBERED_LINES)),
+      );
     Object.assign(draft, { rows: draft.rows.filter(({ key }) => key !== row.key) });
     scrollTo(0, 0);
   });
@@ -228,7 +249,7 @@ export function enterView(round, sheet) {
   const paste = html`<form
     class="card"
     @submit=${(/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
-      readList(round, sheet, items, formValuesOf(event).list ?? '');
+      readList(round, items, formValuesOf(event).list ?? '');
       event.target.reset();
       scrollTo(0, 0);
     }}

@@ -70,4 +70,5 @@ export default {
   noFigures: 'Não há valores de organizadores neste período.',
   reportMeans:
     'A parte aplica-se aos artigos entregues, menos os reembolsos. Um reembolso conta no seu próprio dia e é pago pela loja. A loja e quem organiza acertam contas entre si, e o Yike não regista esse pagamento.',
+  taken: sum => `${sum} recebidos`,
 };

@@ -66,4 +66,5 @@ export default {
   noFigures: '本期没有团长的账目。',
   reportMeans:
     '佣金按已交付的货款减去退款计算。退款计入退款当天，由门店退给顾客。门店和团长自行结算，本系统不记录结算款。',
+  taken: (/** @type {string} */ sum) => `已收 ${sum}`,
 };

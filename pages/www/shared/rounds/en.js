@@ -15,10 +15,13 @@ export default {
   refund: 'Full refund if too few join',
   states: {
     full: 'No places left',
+    open: 'Taking orders',
     closing: 'Closed',
     going_ahead: 'Going ahead',
     round_too_small: 'Cancelled: too few orders',
     round_cancelled: 'Cancelled by the store',
   },
   share: 'Share with neighbours',
+  canteen: 'Canteen',
+  seeMenu: 'See the menu',
 };

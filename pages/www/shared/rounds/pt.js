@@ -17,10 +17,13 @@ export default {
   refund: 'Reembolso total se não avançar',
   states: {
     full: 'Sem lugares',
+    open: 'Aceita encomendas',
     closing: 'Fechada',
     going_ahead: 'Confirmada',
     round_too_small: 'Cancelada: poucas encomendas',
     round_cancelled: 'Cancelada pela loja',
   },
   share: 'Partilhar com os vizinhos',
+  canteen: 'Cantina',
+  seeMenu: 'Ver a ementa',
 };

@@ -3,7 +3,7 @@ import { now } from '../api.js';
 import { shareLinkButton } from '../share.js';
 import { html, nothing } from '../render.js';
 import { formatEnd } from '../end-time.js';
-import { formatTime, localDate, formatDay, addDays, commonTexts } from '../i18n.js';
+import { formatTime, localDate, formatDay, addDays, commonTexts, startOfDay } from '../i18n.js';
 import { pageOf } from '../lists.js';
 import { inLanguage, storeNameIn } from '../names.js';
 import { texts } from './texts.js';
@@ -13,6 +13,13 @@ import { texts } from './texts.js';
 
 /** @param {{roundId: string}} round */
 export const roundPage = ({ roundId }) => `/resident/round/?id=${roundId}`;
+
+/** @param {string} storeId */
+export const weekPage = storeId => `/resident/round/?store=${storeId}`;
+
+/** @param {string} storeId */
+export const comingMealsPath = storeId =>
+  `/v1/rounds?kind=meal&storeId=${encodeURIComponent(storeId)}&from=${new Date(startOfDay(localDate(now()))).toISOString()}`;
 
 /**
  * Returns the public API path of a round's items, at today's prices.
@@ -69,18 +76,24 @@ export function stateText(round) {
   const { state, reason, orders, fewestOrders, placesLeft } = round;
   if (state === 'cancelled')
     return reason === 'round_too_small' ? texts.states.round_too_small : texts.states.round_cancelled;
-  if (state === 'going_ahead') return texts.states.going_ahead;
+  if (state === 'going_ahead') return round.kind ? texts.states.closing : texts.states.going_ahead;
   if (!canJoin(round)) return isOpen(round) ? texts.states.full : texts.states.closing;
-  return orders < fewestOrders ? texts.missing(fewestOrders - orders) : texts.enough(placesLeft);
+  if (orders < fewestOrders) return texts.missing(fewestOrders - orders);
+  return round.kind ? texts.states.open : texts.enough(placesLeft);
 }
 
 /** @param {Round} round */
 export const closingChip = round =>
   isOpen(round) ? html`<span class="chip hot">${texts.until(formatEnd(round.closesAt, dayName))}</span>` : nothing;
 
+/** @param {Round} meal */
+export const dishesOf = ({ menu }) =>
+  menu ? html`<p>${menu.split('\n').map((line, at) => html`${at ? html`<br />` : nothing}${line}`)}</p>` : nothing;
+
 /** @param {Round} round */
 export function progress(round) {
   const { orders, fewestOrders, programmeId, opensToAllAt } = round;
+  if (!fewestOrders) return isOpen(round) ? nothing : html`<p><b>${stateText(round)}</b></p>`;
   return html`<svg class="gauge" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true">
       <path d="M0 4H100"></path>
       <path d="M0 4H${Math.min(100, Math.round((100 * orders) / fewestOrders))}"></path>

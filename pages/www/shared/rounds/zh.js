@@ -14,10 +14,13 @@ export default {
   refund: '不成团全额退款',
   states: {
     full: '名额已满',
+    open: '可预订',
     closing: '已截单',
     going_ahead: '已成团',
     round_too_small: '人数不足，未成团',
     round_cancelled: '门店已取消',
   },
   share: '分享给邻居',
+  canteen: '社区食堂',
+  seeMenu: '看菜单',
 };

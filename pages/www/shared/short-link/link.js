@@ -8,7 +8,7 @@ await loadStyles(new URL('link.css', import.meta.url));
 
 /**
  * Returns the link's path, which holds the UUID in URL-safe Base64.
- * @param {'s' | 'f'} kind a store or a festival
+ * @param {'s' | 'f' | 'm'} kind a store, a festival or a canteen's menu
  * @param {string} id
  */
 export function shortLink(kind, id) {

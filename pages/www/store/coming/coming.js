@@ -76,17 +76,18 @@ const orderRow = order =>
   </li>`;
 
 /** @param {ComingOrder} order */
-function placeOf({ roundId }) {
+function kindAndPlaceOf({ roundId }) {
   /** @type {import('../../types.js').Round | undefined} */
   const round = cachedResource(`/v1/rounds/${roundId}`, LONG_CACHE_MS);
-  return inLanguage(round?.place, round?.secondPlace);
+  return [round?.kind ? round.title : texts.round, inLanguage(round?.place, round?.secondPlace)]
+    .filter(Boolean)
+    .join(' · ');
 }
 
 /** @param {Group} orders */
 const roundRow = orders =>
   html`<li>
-    <span class="grow"
-      ><b>${namesOf(orders)}</b><small>${[texts.round, placeOf(orders[0])].filter(Boolean).join(' · ')}</small></span
+    <span class="grow"><b>${namesOf(orders)}</b><small>${kindAndPlaceOf(orders[0])}</small></span
     ><a class="button" href="#/rounds/${orders[0].roundId}">${texts.sheet}</a><b>${totalOf(orders)}</b>
   </li>`;
 

@@ -1,11 +1,11 @@
 /// A sale under a programme at the counter: scan the card, choose the goods, and hand them over with one tap.
 /// The card's field also takes a coupon's code, for the counter's order.
-import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, retryLater } from '../../shared/api.js';
-import { formValuesOf } from '../../shared/forms.js';
+import { ApiError, requestJson, requestWithRetry, newIdempotencyKey, now, retryLater } from '../../shared/api.js';
+import { dialogView, formValuesOf } from '../../shared/forms.js';
 import { redraw, html, icon, nothing, showToast } from '../../shared/render.js';
 import { scanButton } from '../../shared/camera-scan.js';
-import { lessSubsidy } from '../../shared/subsidy.js';
-import { formatDay, formatMoney, errorMessage, commonTexts } from '../../shared/i18n.js';
+import { appliesOn, lessSubsidy } from '../../shared/subsidy.js';
+import { formatDay, formatMoney, localDate, errorMessage, commonTexts } from '../../shared/i18n.js';
 import { itemsWithSkus } from '../../shared/store-items.js';
 import { acceptCoupon, hasCampaigns, isCouponCode } from '../coupons/counter.js';
 import { texts as couponTexts } from '../coupons/texts.js';
@@ -14,6 +14,7 @@ import { sellingPrice } from '../special/price.js';
 import { itemOf, storeState, replaceItem } from '../store-state.js';
 import { lookUpItem } from '../item-search.js';
 import { texts as storeTexts } from '../texts.js';
+import { comingPart, todaysOrders, todaysPart } from './meals.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Allowance} Allowance */
@@ -78,7 +79,8 @@ async function open(text) {
     if (requestNumber !== lookups) return;
     sale = { card, allowance, goods, pieces: new Map(), quote: null, requests: 0 };
     const [only, other] = goods;
-    if (only && !other && only.piecesLeft !== 0 && !isTooExpensive(only)) add(sale, only.sku, 1);
+    const isSimple = !other && !todaysOrders(sale).length && appliesOn(allowance, localDate(now()));
+    if (only && isSimple && only.piecesLeft !== 0 && !isTooExpensive(only)) add(sale, only.sku, 1);
   } catch (failure) {
     if (requestNumber === lookups) error = errorMessage(failure);
   }
@@ -245,6 +247,7 @@ function salePart(current) {
           .join(' · ')}</small
       >
     </h2>
+    ${todaysPart(current, close)}${appliesOn(allowance, localDate(now())) ? nothing : html`<p class="note hot">${texts.notToday}</p>`}
     ${
       current.goods.length
         ? html`<ul class="card list">
@@ -267,7 +270,7 @@ function salePart(current) {
               : texts.choose
       }
     </button>
-    <button class="plain" ?disabled=${isSending} @click=${close}>${texts.next}</button>`;
+    ${comingPart(current)}<button class="plain" ?disabled=${isSending} @click=${close}>${texts.next}</button>`;
 }
 
 const cardForm = () =>
@@ -293,4 +296,6 @@ const cardForm = () =>
     </form>
     ${warning(error)}`;
 
-export const membersPage = () => html`<main class="narrow">${sale ? salePart(sale) : cardForm()}</main>`;
+export const membersPage = () =>
+  html`<main class="narrow">${sale ? salePart(sale) : cardForm()}</main>
+    ${dialogView()}`;

@@ -25,8 +25,10 @@ const position = new AddressForm({
  */
 let seen;
 let error = '';
+// The page is drawn before this listener runs, so a form that has just opened must stay.
+let openedAt = '';
 addEventListener('hashchange', () => {
-  [seen, error] = [undefined, ''];
+  if (location.hash !== openedAt) [seen, error] = [undefined, ''];
 });
 
 /** A new point starts with the share of the last one. */
@@ -92,7 +94,7 @@ function submit(event) {
 /** @param {Point | null} point null for a new one */
 export function formPage(point) {
   if (seen === undefined) {
-    seen = point;
+    [seen, openedAt] = [point, location.hash];
     position.reset(point ? { point: point.point, address: point.name } : undefined);
   }
   return repeat(

@@ -21,7 +21,7 @@ const startOf = day => new Date(startOfDay(day)).toISOString();
 const days = polledByKey(async day => {
   /** @type {Packed[0][]} */
   const rounds = await fetchAll(
-    `/v1/rounds?storeId=${storeState.id}&from=${startOf(day)}&until=${startOf(addDays(day, 1))}`,
+    `/v1/rounds?kind=any&storeId=${storeState.id}&from=${startOf(day)}&until=${startOf(addDays(day, 1))}`,
   );
   /** @type {Packed[]} */
   const packed = [];
@@ -67,9 +67,10 @@ const paperPage = ([round, sheet]) =>
  */
 function content(packed, reload) {
   const filled = packed.filter(([, sheet]) => sheet.bags.length);
-  const rounds = packed.map(([round]) => round);
-  const isOneOffer =
-    rounds.length && rounds.every(({ pickupPointId, title }) => pickupPointId && title === rounds[0]?.title);
+  const rounds = packed
+    .map(([round]) => round)
+    .filter(round => round.pickupPointId && !round.kind && round.reason !== 'round_cancelled');
+  const isOneOffer = rounds.length && rounds.every(({ title }) => title === rounds[0]?.title);
   return html`<div class="row wrap on-screen">
       ${allReadyButton(packed, reload)}
       ${filled.length ? html`<button @click=${() => globalThis.print()}>${texts.printAll}</button>` : nothing}

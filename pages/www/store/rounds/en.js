@@ -63,4 +63,6 @@ export default {
   printAll: 'Print all',
   byName: 'Hand over by name',
   toSheet: 'Packing sheet',
+  toMenu: 'The week’s menu',
+  cancelMeal: 'Cancel this meal',
 };

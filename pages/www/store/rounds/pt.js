@@ -65,4 +65,6 @@ export default {
   printAll: 'Imprimir tudo',
   byName: 'Entregar por nome',
   toSheet: 'Folha de preparação',
+  toMenu: 'Ementa da semana',
+  cancelMeal: 'Cancelar esta refeição',
 };

@@ -10,6 +10,7 @@ import { texts as organisingTexts } from '../../shared/organising/texts.js';
 import {
   canJoin,
   closingChip,
+  dishesOf,
   isOpen,
   placeText,
   progress,
@@ -21,6 +22,7 @@ import {
 import { loadingNote } from '../../shared/statement/parts.js';
 import { localDate, formatMoney } from '../../shared/i18n.js';
 import { amountOf, lineName, storeState, ensureItemsLoaded } from '../store-state.js';
+import { texts as storeTexts } from '../texts.js';
 import { openRoundForm } from './form.js';
 import { roundList } from './list.js';
 import { askToPostpone } from './postpone.js';
@@ -56,10 +58,13 @@ export function allReadyButton(rounds, reloadAll) {
 }
 
 /** @param {Round} round */
+const cancelText = round => (round.kind ? texts.cancelMeal : texts.cancelRound);
+
+/** @param {Round} round */
 const askToCancel = round =>
   openFormDialog({
-    title: texts.cancelRound,
-    button: texts.cancelRound,
+    title: cancelText(round),
+    button: cancelText(round),
     isDestructive: true,
     text: () => html`<p>${texts.cancelRoundMeans}</p>`,
     run: () => requestWithRetry('POST', `/v1/rounds/${round.roundId}/cancel`).then(() => reload(round)),
@@ -96,22 +101,30 @@ function actions(round, sheet) {
             ><button @click=${() => saveCsv(round)}>${texts.download}</button>`
         : nothing
     }
-    <button @click=${() => openRoundForm(round)}>${icon('again')}${texts.again}</button>
+    ${round.kind ? html`<a class="button" href="#/menu/${localDate(round.window.start)}">${texts.toMenu}</a>` : html`<button @click=${() => openRoundForm(round)}>${icon('again')}${texts.again}</button>`}
     ${
       canChange
         ? html`<button @click=${() => askToPostpone(round, () => reload(round))}>${texts.postpone}</button
-            ><button class="plain" @click=${() => askToCancel(round)}>${texts.cancelRound}</button>`
+            ><button class="plain" @click=${() => askToCancel(round)}>${cancelText(round)}</button>`
         : nothing
     }
   </div>`;
 }
 
+/** @param {string} orderId */
+function missingLink(orderId) {
+  const offer = storeState.offers?.find(each => each.orderId === orderId && each.state === 'accepted');
+  return offer?.lines.some(line => line.substitution === 'allowed') && storeState.servesOrders
+    ? html`<a class="line on-screen" href="#/part/${offer.id}">${storeTexts.somethingMissing}</a>`
+    : nothing;
+}
+
 /** @param {Sheet['bags'][number]} bag */
-const bagRow = ({ number, bagName, state, fulfilment, lines, due }) =>
+const bagRow = ({ orderId, number, bagName, state, fulfilment, lines, due }) =>
   html`<tr>
     <th scope="row">${number ? `#${number}` : '–'}</th>
     <td>
-      ${bagName ? html`<b class="line">${bagName}</b>` : nothing}${lines.map(line => html`<span class="line">${lineName(line)} ×&nbsp;<b>${amountOf(line)}</b></span>`)}
+      ${bagName ? html`<b class="line">${bagName}</b>` : nothing}${lines.map(line => html`<span class="line">${lineName(line)} ×&nbsp;<b>${amountOf(line)}</b></span>`)}${missingLink(orderId)}
     </td>
     <td>
       ${texts.ways[fulfilment]}${due ? html`<b class="line">${texts.collect(formatMoney(due))}</b>` : nothing}<small
@@ -175,7 +188,7 @@ const content = (round, sheet) =>
         ${closingChip(round)}
       </div>
       <p>${windowText(round)} · ${placeText(round)}</p>
-      ${progress(round)}
+      ${dishesOf(round)}${progress(round)}
       ${
         isOpen(round)
           ? html`<p class="soft link on-screen">

@@ -59,4 +59,6 @@ export default {
   printAll: '全部打印',
   byName: '按取货名交付',
   toSheet: '分拣单',
+  toMenu: '本周菜单',
+  cancelMeal: '取消这一餐',
 };

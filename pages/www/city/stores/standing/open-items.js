@@ -35,7 +35,7 @@ export async function readOpenItems(id) {
     fetchAll(`/v1/orders?storeId=${id}&state=offered&state=accepted&state=ready`),
     fetchAll(`/v1/stores/${id}/coming-orders`),
     // Rounds are listed newest first, so the first page has the open ones.
-    fetchAll(`/v1/rounds?storeId=${id}`),
+    fetchAll(`/v1/rounds?storeId=${id}&kind=any`),
     fetchAll(`/v1/refund-claims?storeId=${id}&state=open`),
     fetchAll(`/v1/memberships?party=${party}`),
     requestJson('GET', `/v1/accounts/${party}`),

@@ -84,6 +84,7 @@ export default {
     store_too_busy: 'The store was too busy.',
     round_too_small: 'Too few neighbours joined the group buy. You pay nothing, and anything you paid is refunded.',
     round_cancelled: 'The store cancelled the group buy. You pay nothing, and anything you paid is refunded.',
+    meal_cancelled: 'This meal is not served after all. You pay nothing, and anything you paid is refunded.',
     price_higher: 'Prices had changed.',
     no_courier: 'No courier was available.',
     outside_delivery_hours: 'It was outside the delivery hours.',

@@ -90,6 +90,7 @@ export default {
     store_too_busy: 'A loja estava ocupada.',
     round_too_small: 'A compra em grupo teve poucas adesões. Não paga nada e o que pagou será devolvido.',
     round_cancelled: 'A loja cancelou a compra em grupo. Não paga nada e o que pagou será devolvido.',
+    meal_cancelled: 'Esta refeição foi cancelada. Não paga nada e o que pagou será devolvido.',
     price_higher: 'Os preços mudaram.',
     no_courier: 'Não havia estafetas disponíveis.',
     outside_delivery_hours: 'Estava fora do horário de entregas.',

@@ -45,7 +45,9 @@ export function endReason(order, entries) {
     ? `${passedOn} ${order.nextStore ? '' : texts.noOtherStore}`
     : isTooDear
       ? texts.notAtThisPrice
-      : `${cancelledBy(actor)} ${reasonText(order.reason, order)}`;
+      : order.meal && order.reason?.startsWith('round_')
+        ? texts.endReasons.meal_cancelled
+        : `${cancelledBy(actor)} ${reasonText(order.reason, order)}`;
   return text.trim() ? html`<p>${text.trim()}</p>` : nothing;
 }
 

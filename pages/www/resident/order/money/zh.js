@@ -82,6 +82,7 @@ export default {
     store_too_busy: '门店繁忙，无法备货。',
     round_too_small: '参团人数不足，本次团购未成团。您无需付款，已付款项全额退回。',
     round_cancelled: '门店取消了本次团购。您无需付款，已付款项全额退回。',
+    meal_cancelled: '这一餐已取消。您无需付款，已付款项全额退回。',
     price_higher: '商品价格有变动。',
     no_courier: '没有骑手接单。',
     outside_delivery_hours: '当时不在配送时段内。',

@@ -43,6 +43,7 @@ export default {
   paidTo: store => `You pay ${store} directly`,
   cash: { name: 'Cash on delivery', hint: 'Pay at the door' },
   cashAtStore: { name: 'Cash at the store', hint: 'Pay when you pick up' },
+  cashAtPoint: 'Cash at the pickup point',
   cardAtDoor: { name: 'Card on delivery', hint: 'Pay at the door by card or phone' },
   demoCard: { name: 'Demo card', hint: 'A simulated payment' },
   credit: 'Recycling credit',

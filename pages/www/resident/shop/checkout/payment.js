@@ -58,7 +58,12 @@ function options() {
   const takesCards = offered ? offered.cardAtDoor !== false : loadErrorOf('/v1/payment-methods');
   const paysInPerson = !debts().length || priced?.total?.amount === 0;
   if (paysInPerson && (isDelivered ? offered?.cashAtDoor !== false : !scope.machineId))
-    list.push({ method: 'cash', icon: 'till', ...(isDelivered ? texts.cash : texts.cashAtStore) });
+    list.push({
+      method: 'cash',
+      icon: 'till',
+      ...(isDelivered ? texts.cash : texts.cashAtStore),
+      ...(!isDelivered && scope.hasBagNames && { name: texts.cashAtPoint }),
+    });
   if (paysInPerson && isDelivered && takesCards)
     list.push({ method: 'card_at_door', icon: 'scan', ...texts.cardAtDoor });
   if (balance && balance.amount >= (totalOf(priced)?.amount ?? Infinity))

@@ -44,6 +44,7 @@ export default {
   paidTo: store => `Paga diretamente a ${store}`,
   cash: { name: 'Dinheiro na entrega', hint: 'Pague à porta' },
   cashAtStore: { name: 'Dinheiro na loja', hint: 'Pague ao levantar' },
+  cashAtPoint: 'Dinheiro no ponto de levantamento',
   cardAtDoor: { name: 'Cartão na entrega', hint: 'Pague à porta com cartão ou telemóvel' },
   demoCard: { name: 'Cartão de teste', hint: 'Pagamento simulado' },
   credit: 'Saldo de reciclagem',

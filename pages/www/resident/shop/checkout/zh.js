@@ -41,6 +41,7 @@ export default {
   paidTo: (/** @type {string} */ store) => `直接付给${store}`,
   cash: { name: '货到付款', hint: '收货时付现金' },
   cashAtStore: { name: '到店付款', hint: '取货时付现金或扫码' },
+  cashAtPoint: '取货时付款',
   cardAtDoor: { name: '货到刷卡或扫码', hint: '收货时支付' },
   demoCard: { name: '演示卡', hint: '模拟支付，不会真实扣款' },
   credit: '回收余额',

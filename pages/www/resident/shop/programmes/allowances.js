@@ -3,7 +3,7 @@ import { now } from '../../../shared/api.js';
 import { illustration } from '../../../shared/goods.js';
 import { redraw, html, icon, live, nothing } from '../../../shared/render.js';
 import { inLanguage, nameOf } from '../../../shared/names.js';
-import { lessSubsidy } from '../../../shared/subsidy.js';
+import { appliesOn, lessSubsidy } from '../../../shared/subsidy.js';
 import { localDate, formatDay, formatMoney, commonTexts } from '../../../shared/i18n.js';
 import { loadStored } from '../../offline.js';
 import { cachedGet, loadErrorOf } from '../../shared/cache.js';
@@ -93,7 +93,11 @@ const closest = () =>
 let isDeclined = false;
 
 /** The programme that the next order is placed under. */
-export const chosenProgramme = () => (isDeclined || blockingLines().length ? undefined : closest());
+export const chosenProgramme = () =>
+  isDeclined || isOffDay(closest()) || blockingLines().length ? undefined : closest();
+
+/** @param {Allowance} [allowance] */
+const isOffDay = allowance => allowance && !appliesOn(allowance, scope.day ?? localDate(basket.window?.start ?? now()));
 
 /** The lines of a round that keep its order from the programme. A round's cart is never divided into two orders. */
 function blockingLines() {
@@ -128,12 +132,13 @@ export function programmeLines() {
  * @returns {string} empty if the quote has these goods
  */
 export function programmeRuleText(quote) {
-  const allowance = isDeclined && closest();
+  const allowance = (isDeclined || isOffDay(closest())) && closest();
   if (!allowance) return '';
   const lacksGoods = quote?.reason?.startsWith('item_');
   const lacking = coveredLines(allowance).filter(
     line => lacksGoods || quote?.missing?.some(({ sku }) => sku === (supplyOf(line).sku ?? line.sku)),
   );
+  if (lacking.length && isOffDay(allowance)) return texts.notOnThisDay(programmeName(allowance));
   return lacking.length
     ? texts.needsProgramme(lacking.map(nameOf).join(commonTexts.comma), programmeName(allowance))
     : '';
@@ -152,6 +157,8 @@ export function programmeFields() {
 export function programmeChoice() {
   const allowance = closest();
   if (!allowance) return nothing;
+  if (isOffDay(allowance))
+    return html`<p class="note"><span>${texts.notOnThisDay(programmeName(allowance))}</span></p>`;
   const others = blockingLines().map(nameOf).join(commonTexts.comma);
   if (others) return html`<p class="note"><span>${texts.onlyWithout(programmeName(allowance), others)}</span></p>`;
   return html`<label class="tick"

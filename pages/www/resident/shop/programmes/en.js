@@ -26,4 +26,6 @@ export default {
   needsProgramme: (goods, name) =>
     `Without “${name}”, no store can include ${goods} in this order. Tick “${name}”, or remove the item.`,
   lessSubsidy: 'Items less subsidy',
+  notOnThisDay: name => `“${name}” has no subsidy on this day of the week, so the full price applies.`,
+  toMenu: 'See the week’s menu and order',
 };

@@ -6,6 +6,7 @@ import { now } from '../../../shared/api.js';
 import { chooser } from '../../../shared/forms.js';
 import { formatDay, formatMoney, localDate } from '../../../shared/i18n.js';
 import { pageOf } from '../../../shared/lists.js';
+import { comingMealsPath, weekPage } from '../../../shared/rounds/round.js';
 import { loadStyles } from '../../../shared/styles.js';
 import { topDown } from '../../../shared/top-down.js';
 import { inFours } from '../../../shared/subsidy.js';
@@ -146,6 +147,7 @@ const goodRow = (allowance, item, piecesLeft) =>
 function goodsCard(allowance) {
   const [stores, storeId] = [storesOf(allowance), chosenStore(allowance)];
   const items = itemsAt(allowance, storeId);
+  const hasMenu = cachedGet(pageOf(comingMealsPath(storeId), 1))?.items.length;
   const rows = allowance.goods.flatMap(({ sku, piecesLeft }) =>
     (items ?? []).filter(item => item.sku === sku).map(item => goodRow(allowance, item, piecesLeft)),
   );
@@ -162,6 +164,7 @@ function goodsCard(allowance) {
         ? chooser({ label: texts.store, options: stores.map(id => [id, nameFor(id)]), value: storeId, choose })
         : nothing
     }
+    ${hasMenu ? html`<a class="button go big" href=${weekPage(storeId)}>${texts.toMenu}</a>` : nothing}
     <div class="title">
       <h2>${texts.goods[allowance.period]}</h2>
       ${allowance.subsidyLeft.amount ? html`<small>${texts.afterSubsidy}</small>` : nothing}

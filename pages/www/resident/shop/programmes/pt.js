@@ -27,4 +27,6 @@ export default {
   needsProgramme: (goods, name) =>
     `Sem «${name}», nenhuma loja inclui ${goods} nesta encomenda. Assinale «${name}» ou remova o artigo.`,
   lessSubsidy: 'Artigos menos subsídio',
+  notOnThisDay: name => `«${name}» não tem subsídio neste dia da semana, por isso aplica-se o preço inteiro.`,
+  toMenu: 'Ver a ementa da semana e encomendar',
 };

@@ -25,4 +25,6 @@ export default {
   needsProgramme: (/** @type {string} */ goods, /** @type {string} */ name) =>
     `不按“${name}”下单，本单就买不到${goods}。请勾选“${name}”，或移除该商品。`,
   lessSubsidy: '商品减补贴',
+  notOnThisDay: (/** @type {string} */ name) => `“${name}”当天不提供补贴，需按原价付款。`,
+  toMenu: '查看一周菜单并订餐',
 };

@@ -34,6 +34,7 @@ class ArchitectureTest {
                     "io.yike.order.rating..",
                     "io.yike.order.recipients..",
                     "io.yike.order.refunds..",
+                    "io.yike.order.regulars..",
                     "io.yike.order.rounds..",
                     "io.yike.order.sandbox..",
                     "io.yike.order.takeback..");

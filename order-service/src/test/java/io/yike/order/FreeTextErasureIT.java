@@ -81,6 +81,12 @@ class FreeTextErasureIT extends ProgrammeJourney {
                 markers.text("adjustOrder.reason"));
         expect(201, retrying.post(order + "/adjustments", adjustment));
         organise(resident, markers);
+        String card = asPlatform().get(members).text("/items/0/card");
+        String standing = standingOrder(with(standing(markers, "createStandingOrder"), "card", card));
+        markers.noteStored();
+        expect(
+                200,
+                api.as(store).withHeader("If-Match", "\"1\"").put(standing, standing(markers, "editStandingOrder")));
         markers.assertAllStored();
 
         expect(201, buyer.post("/v1/erasures", Map.of("residentId", residentId)));
@@ -125,6 +131,13 @@ class FreeTextErasureIT extends ProgrammeJourney {
         UUID orderId = packed(resident, bag(roundId, markers.text("placeOrder.bagName")));
         expect(204, api.as(resident).post("/v1/rounds/" + roundId + "/bags/" + orderId + "/hand-over"));
         expect(200, api.as(store).post("/v1/rounds/" + roundId + "/cancel"));
+    }
+
+    private static Map<String, Object> standing(ErasureMarkers markers, String operation) {
+        return with(
+                regular(markers.text(operation + ".name")),
+                "delivery",
+                door(markers.text(operation + ".delivery.address"), markers.text(operation + ".delivery.note")));
     }
 
     private static Map<String, Object> order(ErasureMarkers markers) {

@@ -113,6 +113,7 @@ class OrderAccessIT extends CouponJourney {
                 .hasFewRows("the texts come from files")
                 .as(Role.OPERATOR, () -> by(operator).get("/v1/services/order-service/texts"))
                 .on("listAttentionCounts")
+                .hasFewRows("the code fixes the kinds")
                 .as(Role.SERVICE, () -> by(Tokens.service()).get("/v1/services/order-service/attention"))
                 .on("getImportJob")
                 .asSelf(() -> {
@@ -565,6 +566,8 @@ class OrderAccessIT extends CouponJourney {
         points(walk, Role.OPERATOR, operator);
         organisedPoints(walk, Role.RESIDENT, resident);
         bags(walk, Role.STORE, store);
+        canteens(walk, Role.STORE, store);
+        menus(walk, Role.OPERATOR, operator);
         bags(walk, Role.RESIDENT, resident);
         Supplier<String> atHerPoint = () -> "/v1/rounds/" + openRound(newRoundAt(organisedBy(resident, point())));
         walk.on("getRoundSheet")
@@ -610,6 +613,48 @@ class OrderAccessIT extends CouponJourney {
                 .as(role, () -> by(caller).delete(point()))
                 .on("inviteOrganiser")
                 .as(role, () -> by(caller).post(point() + "/invitation"));
+    }
+
+    private void canteens(AccessWalk walk, Role role, Caller caller) {
+        menus(walk, role, caller);
+        Supplier<String> path = () -> standingOrder(regular("Wang"));
+        Map<String, Object> terms = with(regular("Wang"), "storeId", STORE);
+        walk.on("createStandingOrder")
+                .free("pickupPointId", "it must be a point of the store")
+                .as(role, () -> by(caller).post("/v1/standing-orders", terms).naming("storeId", NEXT_STORE))
+                .on("listStandingOrders")
+                .as(
+                        role,
+                        () -> by(caller)
+                                .get("/v1/standing-orders?storeId=" + STORE)
+                                .shows(path.get().replaceFirst(".*/", ""))
+                                .naming(
+                                        "storeId",
+                                        NEXT_STORE,
+                                        UUID.fromString(created(api.as(nextStore)
+                                                        .post(
+                                                                "/v1/standing-orders",
+                                                                with(terms, "storeId", NEXT_STORE)))
+                                                .text("/standingOrderId"))))
+                .on("getStandingOrder")
+                .as(role, () -> by(caller).get(path.get()))
+                .on("editStandingOrder")
+                .free("pickupPointId", "it must be a point of the store")
+                .as(role, () -> by(caller).put(path.get(), regular("Li")).withHeader("If-Match", "\"1\""))
+                .on("removeStandingOrder")
+                .as(role, () -> by(caller).delete(path.get()))
+                .on("placeStandingOrders")
+                .as(role, () -> by(caller).post(meal() + "/standing-orders"));
+    }
+
+    private void menus(AccessWalk walk, Role role, Caller caller) {
+        walk.on("editMenu").as(role, () -> by(caller).put(meal() + "/menu", Map.of("menu", "Fish")));
+    }
+
+    private String meal() {
+        return "/v1/rounds/"
+                + openRound(with(
+                        newMeal(today().plusDays(2)), "title", UUID.randomUUID().toString()));
     }
 
     private UUID pointOfNextStore() {
@@ -1004,6 +1049,7 @@ class OrderAccessIT extends CouponJourney {
         organisers(walk, Role.CHAIN, chain);
         points(walk, Role.CHAIN, chain);
         bags(walk, Role.CHAIN, chain);
+        canteens(walk, Role.CHAIN, chain);
         campaignOrganisers(walk, Role.CHAIN, chain);
         String account = "/v1/accounts/" + SHOP;
         walk.on("listOrders")

@@ -334,7 +334,9 @@ class OrganisersIT extends RoundJourney {
         UUID byStore = placedBy(organiser, entered(roundId, "Li"));
         UUID own = placedBy(neighbour, bag(roundId, "Lin"));
         UUID collected = placedBy(organiser, entered(roundId, "Zhao"));
-        Stream.of(byOrganiser, collected).forEach(this::pack);
+        pack(collected);
+        assertThat(api.as(organiser).post(bagPath(collected) + "/cancel").code())
+                .isEqualTo("bag_packed");
         handOver(organiser, collected);
 
         assertThat(Stream.of(byOrganiser, byOrganiser, own, collected)

@@ -9,12 +9,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
 /// Sets up programmes, whose office is the test's platform, at a canteen with lunch for 12.00 and rice for 30.00.
@@ -60,6 +66,61 @@ abstract class ProgrammeJourney extends RoundJourney {
 
     protected Map<String, Object> meals() {
         return terms("day", List.of(Map.of("sku", "lunch"), Map.of("sku", "tea")));
+    }
+
+    /// Returns a lunch at noon, whose orders close at nine.
+    protected static Map<String, Object> newMeal(LocalDate day) {
+        Map<String, Object> meal = new LinkedHashMap<>(Map.of(
+                "storeId",
+                STORE,
+                "kind",
+                "meal",
+                "title",
+                "Lunch",
+                "menu",
+                "Braised chicken and rice",
+                "skus",
+                List.of("tea", "water"),
+                "fewestOrders",
+                0,
+                "mostOrders",
+                1000));
+        meal.put("closesAt", day.atTime(9, 0).atZone(ZONE).toInstant().toString());
+        meal.put("window", window(day.atTime(12, 0).atZone(ZONE).toInstant(), Duration.ofHours(1)));
+        return meal;
+    }
+
+    /// Returns the terms of a regular who has one tea every day.
+    protected static Map<String, Object> regular(String name) {
+        return Map.of(
+                "name",
+                name,
+                "lines",
+                List.of(lineOfOne("tea")),
+                "weekdays",
+                Stream.of(DayOfWeek.values()).map(ProgrammeJourney::weekday).toList());
+    }
+
+    protected static String weekday(DayOfWeek day) {
+        return day.name().toLowerCase(Locale.ROOT);
+    }
+
+    /// Returns the path of a new standing order.
+    protected String standingOrder(Map<String, Object> terms) {
+        return expect(201, api.as(store).post("/v1/standing-orders", with(terms, "storeId", STORE)))
+                .header("Location");
+    }
+
+    protected static Map<String, Object> door(String address, String note) {
+        return Map.of(
+                "point",
+                Map.of("lat", 31.2304, "lng", 121.4737),
+                "address",
+                address,
+                "phone",
+                "+8613800000147",
+                "note",
+                note);
     }
 
     protected UUID programme(Map<String, Object> terms) {

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 /// programme sells, so the shop's other stock and its catalogue do not change.
 public record Canteen(Town town, Shop shop, UUID programmeId) {
 
-    private static final String SKU = "set-lunch";
+    public static final String SKU = "set-lunch";
     private static final Name LUNCH = new Name("两荤一素午餐", "Set lunch");
     private static final Name MENU = new Name(
             "红烧鸡块、番茄炒蛋、清炒时蔬，配米饭和例汤。\n口味：少油少盐\n过敏原：蛋、大豆",

@@ -55,14 +55,14 @@ public class Deliveries {
                     INSERT INTO delivery (delivery_id, order_id, store_id, platform_id, resident_id, pickup_latitude,
                         pickup_longitude, dropoff_latitude, dropoff_longitude, promise_at, not_before, collect_method,
                         collect_amount, collect_currency, unreachable, weight_grams, volume_millilitres, cold, urgent,
-                        tariff_amount, tariff_currency, number, items, age_restricted, own_delivery,
+                        tariff_amount, tariff_currency, number, items, age_restricted, entered, own_delivery,
                         card_possible, previous_delivery_id,
                         ready_at, ready, bag_code, bag_wrong_tries,
                         recipient_code, recipient_wrong_tries, state, attempt, sequence, created_at, changed_at)
                     VALUES (:id, :orderId, :storeId, :platformId, :residentId, :pickupLatitude,
                         :pickupLongitude, :dropoffLatitude, :dropoffLongitude, :promiseAt, :notBefore, :collectMethod,
                         :collectAmount, :collectCurrency, :unreachable, :grams, :millilitres, :cold, :urgent,
-                        :tariffAmount::bigint, :tariffCurrency::text, :number::integer, :items::jsonb, :ageRestricted,
+                        :tariffAmount::bigint, :tariffCurrency::text, :number::integer, :items::jsonb, :ageRestricted, :entered,
                         :ownDelivery::text, :cardPossible, :previousId::uuid,
                         :readyAt, :ready, :bagCode, 0,
                         :recipientCode, 0, :state, 0, :eventCount, :createdAt, :createdAt)
@@ -97,6 +97,7 @@ public class Deliveries {
                 .param("number", order.label().number())
                 .param("items", DeliveryRows.items(order.label()))
                 .param("ageRestricted", order.label().ageRestricted())
+                .param("entered", order.label().entered())
                 .param(
                         "ownDelivery",
                         order.ownDelivery() == OwnDelivery.NEVER ? null : WireValues.wireValue(order.ownDelivery()))

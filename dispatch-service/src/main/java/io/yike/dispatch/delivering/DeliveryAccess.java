@@ -159,7 +159,7 @@ public class DeliveryAccess {
     }
 
     /// Returns the delivery if the caller is its order's platform or resident, an operator or a service; otherwise
-    /// responds with 404. The store acts for an anonymous customer of a counter order.
+    /// responds with 404. The store acts for the customer of an entered order, or an anonymous one.
     public Delivery requireBuyerAccess(UUID deliveryId) {
         Caller caller = caller();
         caller.require(Role.PLATFORM, Role.RESIDENT, Role.STORE, Role.OPERATOR, Role.SERVICE);
@@ -168,7 +168,7 @@ public class DeliveryAccess {
                 .filter(delivery -> caller.has(Role.OPERATOR)
                         || caller.has(Role.SERVICE)
                         || isBuyer(caller, delivery)
-                        || (isStore(caller, delivery) && delivery.order().isAnonymousCounterOrder()))
+                        || (isStore(caller, delivery) && delivery.order().isStoreActingForCustomer()))
                 .orElseThrow(Access::notFound);
     }
 

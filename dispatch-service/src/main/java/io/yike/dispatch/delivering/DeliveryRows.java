@@ -139,7 +139,8 @@ final class DeliveryRows {
                         .map(items -> List.of(JsonMapper.shared().readValue(items, BagLabel.Item[].class)))
                         .orElse(List.of()),
                 row.flag("age_restricted"),
-                row.flag("age_checked"));
+                row.flag("age_checked"),
+                row.flag("entered"));
     }
 
     private static @Nullable LockerCell cell(Row row) throws SQLException {

@@ -3,6 +3,7 @@ package io.yike.gateway.pages;
 /// The pages that people share, each with a short link and a link preview.
 enum SharedPage {
     STORE("/s/", "/resident/shop/", "store", "store-service", "/v1/sellers/"),
+    MENU("/m/", "/resident/round/", "store", "store-service", "/v1/sellers/"),
     FESTIVAL("/f/", "/resident/festival/", "id", "booking-service", "/v1/facilities/");
 
     /// Posters carry it, so it never changes.

@@ -85,6 +85,7 @@ final class PlatformRoutes {
                             "/v1/campaigns/*")
                     .only(GET, HEAD),
             route("order-events", ORDERS, "/v1/orders/*/events").eventStream(),
+            route("meal-orders", ORDERS, "/v1/rounds/*/standing-orders").slow(),
             route("member-import", ORDERS, "/v1/programmes/*/member-imports").upload(Limits::bulk),
             // These call every other service before their response begins.
             route("resident-export", ORDERS, "/v1/residents/*/export", "/v1/residents/*/erasure-preview")
@@ -101,6 +102,7 @@ final class PlatformRoutes {
                             "/v1/ratings/**",
                             "/v1/rounds/**",
                             "/v1/pickup-points/**",
+                            "/v1/standing-orders/**",
                             "/v1/invoice-requests",
                             "/v1/settlements/**",
                             "/v1/joint-settlements/**",

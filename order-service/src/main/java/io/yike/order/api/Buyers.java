@@ -53,12 +53,13 @@ class Buyers {
             RequestedBasket requested,
             @Nullable UUID platformId,
             @Nullable UUID residentId,
-            @Nullable Boolean entered) {
+            @Nullable Boolean entered,
+            @Nullable String card) {
         if (Boolean.TRUE.equals(entered)) {
             if (platformId != null || residentId != null) {
                 throw RoundRequests.notPossibleIfEntered(platformId == null ? "residentId" : "platformId");
             }
-            return rounds.buyerOfEntered(chainStores.expand(caller), requested);
+            return rounds.buyerOfEntered(chainStores.expand(caller), requested, card != null);
         }
         UUID counter = requested.storeId();
         Caller acting = counter == null ? caller : chainStores.expandFor(counter, caller);

@@ -88,7 +88,7 @@ final class OrderForms {
                         new QuotedTerms(price.storeId(), price.pricedAtStoreId(), null, null, price.slot()),
                         onlyStoreId == null
                                 ? null
-                                : new NamedStore(onlyStoreId, null, false, List.of(), stores.roundId()),
+                                : new NamedStore(onlyStoreId, null, false, List.of(), stores.roundId(), null),
                         request.getAgeConfirmed(),
                         null,
                         null,

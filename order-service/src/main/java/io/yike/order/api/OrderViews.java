@@ -221,6 +221,7 @@ class OrderViews {
                 .onlyStoreId(order.agreement().onlyStoreId())
                 .ownStores(order.agreement().chainId() == null ? null : Boolean.TRUE)
                 .roundId(order.agreement().roundId())
+                .meal(order.agreement().meal())
                 .entered(order.isEntered() ? Boolean.TRUE : null)
                 .postponedAt(WireValues.timeOrNull(order.postponedAt()))
                 .ageConfirmed(order.agreement().isAgeConfirmed() ? Boolean.TRUE : null)

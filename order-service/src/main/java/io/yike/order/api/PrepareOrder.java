@@ -29,12 +29,14 @@ import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.RequestedBasket;
 import io.yike.order.refunds.UnpaidOrders;
+import io.yike.order.regulars.OwnDeliveryFees;
 import io.yike.order.rounds.RoundRequests;
 import io.yike.order.settlement.StaffOrders;
 import io.yike.order.takeback.ArrangeTakeBack;
 import io.yike.order.takeback.TakeBackRequest;
 import io.yike.order.wire.ChainStores;
 import io.yike.order.wire.Wire;
+import io.yike.payments.Money;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,7 @@ class PrepareOrder {
     private final UnpaidOrders unpaidOrders;
     private final StaffOrders staffOrders;
     private final ChainStores chainStores;
+    private final OwnDeliveryFees ownFees;
 
     PrepareOrder(
             CheckBasket checkBasket,
@@ -80,7 +83,9 @@ class PrepareOrder {
             ArrangeTakeBack takeBacks,
             UnpaidOrders unpaidOrders,
             StaffOrders staffOrders,
-            ChainStores chainStores) {
+            ChainStores chainStores,
+            OwnDeliveryFees ownFees) {
+        this.ownFees = ownFees;
         this.checkBasket = checkBasket;
         this.buyers = buyers;
         this.priceOrder = priceOrder;
@@ -100,13 +105,23 @@ class PrepareOrder {
     /// Makes the remote calls now, but defers the placing and any refusal to the returned supplier, so that a retried
     /// request gets its original response. A malformed basket is rejected at once.
     Supplier<PlacingResult> prepare(Caller caller, PlaceOrderRequestJson request) {
+        return prepare(caller, request, List.of());
+    }
+
+    /// @param first options that run before those of the request
+    Supplier<PlacingResult> prepare(Caller caller, PlaceOrderRequestJson request, List<OrderOption> first) {
         BasketRules.BasketInput input = OrderForms.basketInput(caller, request);
         try {
             RequestedBasket checked = BasketProblems.requireValid(checkBasket.check(rounds.of(
                     barcodes.resolve(input, request.getRoundId(), request.getProgrammeId(), request.getCard()),
                     request.getRoundId())));
-            Buyer buyer =
-                    buyers.of(caller, checked, request.getPlatformId(), request.getResidentId(), request.getEntered());
+            Buyer buyer = buyers.of(
+                    caller,
+                    checked,
+                    request.getPlatformId(),
+                    request.getResidentId(),
+                    request.getEntered(),
+                    request.getCard());
             RequestedBasket requested = checked.withinChain(Buyers.ownChain(caller, buyer, request.getOwnStores()));
             boolean handedOver = isHandedOver(request, requested);
             ProgrammeRequest programme = programmes.of(
@@ -133,6 +148,7 @@ class PrepareOrder {
             boolean isResident = buyer.role() == Buyer.Role.RESIDENT;
             Set<UUID> employers = isResident ? Wire.partyIds(chainStores.expand(caller), Role.STORE) : Set.of();
             List<OrderOption> options = options(request, programme, coupon, employers);
+            options.addAll(0, first);
             if (isResident) {
                 options.addAll(residentOptions(employers));
             }
@@ -167,10 +183,25 @@ class PrepareOrder {
             throw BasketProblems.refused(noCourier);
         }
         return switch (priceOrder.price(basket, buyer, request.getQuoteId(), request.getSandbox() != null)) {
-            case PriceOrder.Price.Known price -> price;
+            case PriceOrder.Price.Known price -> withOwnFee(price, buyer, request);
             case PriceOrder.Price.Forbidden(BasketRefusal refusal) -> throw BasketProblems.refused(refusal);
             case PriceOrder.Price.Unavailable _ -> throw new ProblemException(Problem.unavailable(RETRY_AFTER));
         };
+    }
+
+    private PriceOrder.Price.Known withOwnFee(
+            PriceOrder.Price.Known price, Buyer buyer, PlaceOrderRequestJson request) {
+        Money fee = Wire.amountOrNull(request.getDeliveryFee());
+        if (fee == null) {
+            return price;
+        }
+        if (!Boolean.TRUE.equals(request.getEntered())
+                || request.getQuoteId() != null
+                || price.basket().fulfilment() != Fulfilment.DELIVERY) {
+            throw OwnDeliveryFees.notPossible("deliveryFee");
+        }
+        ownFees.require(buyer.id(), fee, "deliveryFee");
+        return price.withFeeAtMost(fee);
     }
 
     /// Returns the options that check a resident's debt, and record an order by a store's own staff.

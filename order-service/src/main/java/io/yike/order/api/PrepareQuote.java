@@ -73,8 +73,13 @@ class PrepareQuote {
             RequestedBasket checked = BasketProblems.requireValid(checkBasket.check(rounds.of(
                     barcodes.resolve(input, request.getRoundId(), request.getProgrammeId(), request.getCard()),
                     request.getRoundId())));
-            Buyer buyer =
-                    buyers.of(caller, checked, request.getPlatformId(), request.getResidentId(), request.getEntered());
+            Buyer buyer = buyers.of(
+                    caller,
+                    checked,
+                    request.getPlatformId(),
+                    request.getResidentId(),
+                    request.getEntered(),
+                    request.getCard());
             RequestedBasket limited = checked.withinChain(Buyers.ownChain(caller, buyer, request.getOwnStores()));
             RequestedBasket requested = Boolean.TRUE.equals(request.getPrepaid()) && limited.storeId() == null
                     ? limited.paidInAdvance()

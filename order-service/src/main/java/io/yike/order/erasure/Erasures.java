@@ -138,6 +138,11 @@ public class Erasures {
         jdbc.sql("""
                 delete from invoice_request where order_id = any(:orders)
                 """).param("orders", ids).update();
+        // A member's standing orders go with the member. Those of others are found by their orders' phone number.
+        jdbc.sql("""
+                delete from standing_order
+                where id in (select standing_order_id from standing_order_meal where order_id = any(:orders))
+                """).param("orders", ids).update();
         EarlierImports.erase(
                 jdbc,
                 jdbc.sql("delete from programme_member where resident_id = :resident returning id")

@@ -79,6 +79,9 @@ public class ExportResident {
                             'programme', p.name, 'officeId', p.platform_id, 'name', m.name, 'reference', m.reference,
                             'phone', m.phone, 'household', m.household, 'subsidy', m.subsidy, 'period', p.period,
                             'first', m.first, 'card', m.card, 'addedAt', m.added_at, 'removedAt', m.removed_at,
+                            'standingOrders', (
+                                select json_agg(json_build_object('storeId', s.store_id, 'terms', s.terms) order by s.created_at)
+                                from standing_order s where s.member_id = m.id),
                             'uses', (
                                 select json_agg(json_build_object('orderId', u.order_id, 'namedBy', u.named_by,
                                     'subsidy', u.subsidy, 'pieces', u.pieces) order by u.due_at)

@@ -308,6 +308,7 @@ final class Announcements {
                 .reference(platformsReference(order))
                 .programmeId(order.agreement().programmeId())
                 .ownDelivery(ownDelivery == null ? null : as(OrderAccepted.OwnDelivery.class, ownDelivery))
+                .entered(order.isEntered() ? Boolean.TRUE : null)
                 .changedAt(acceptance.changedAt());
     }
 
@@ -337,6 +338,7 @@ final class Announcements {
                         cancelled.at())
                 .actor(as(OrderCancelled.Actor.class, cancelled.actor().kind()))
                 .storeId(cancelled.storeId())
+                .meal(order.agreement().meal())
                 .soldOutLines(cancelled.soldOutLines().isEmpty() ? null : cancelled.soldOutLines());
     }
 

@@ -39,7 +39,8 @@ class PayeeRules {
                         quoted.name(),
                         payee,
                         quoted.choice().except(),
-                        draft.agreement().roundId())
+                        draft.agreement().roundId(),
+                        draft.agreement().meal())
                 : draft.agreement().namedStore();
     }
 

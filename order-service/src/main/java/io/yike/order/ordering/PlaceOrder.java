@@ -22,6 +22,7 @@ import io.yike.order.quoting.BuyerTerms;
 import io.yike.order.quoting.PriceDelivery;
 import io.yike.order.quoting.Quotes;
 import io.yike.order.quoting.domain.Basket;
+import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.CancellationRates;
 import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.PricedBy;
@@ -169,7 +170,10 @@ public class PlaceOrder {
         options.forEach(option -> option.reserve(now));
         CancellationRates rates = quote.map(held -> terms.keptRates(held.cancellation(), platformId))
                 .orElseGet(() -> terms.currentRates(platformId));
-        Money tariff = fee.isPositive() ? fee : waivedFee(draft, quote, now);
+        // A store may lower the fee of an order that it enters, but not what a courier would be owed.
+        boolean isEntered =
+                draft.buyer().role() == Buyer.Role.STORE && draft.agreement().roundId() != null;
+        Money tariff = fee.isPositive() && !isEntered ? fee : waivedFee(draft, quote, now);
         Agreement agreement = draft.agreement()
                 .with(rates, new SettlementTerms(tariff, terms.currentCommission()))
                 .with(payeeRules.namedStore(draft, quote))

@@ -112,6 +112,20 @@ public class Allowances {
         return new Allowance(wanted.programme(), member, wanted.periodStart(), subsidy, used);
     }
 
+    /// Returns the member's open orders in this store's meals, earliest first.
+    public List<UUID> openMealOrders(UUID memberId, UUID storeId) {
+        return jdbc.sql("""
+                        select o.id from programme_order p join orders o on o.id = p.order_id
+                        where p.member_id = :member and o.ended_at is null
+                            and o.agreement -> 'namedStore' @> jsonb_build_object('id', :store::text, 'meal', true)
+                        order by o.window_start
+                        """)
+                .param("member", memberId)
+                .param("store", storeId.toString())
+                .query(Row.to(row -> row.uuid("id")))
+                .list();
+    }
+
     /// Checks a basket for a quote. It reserves nothing.
     public AllowanceResult check(ProgrammeRequest request, Basket basket, Instant now) {
         return check(request, basket, now, false);

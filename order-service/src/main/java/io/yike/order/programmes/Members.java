@@ -7,10 +7,13 @@ import io.yike.order.programmes.domain.Member;
 import io.yike.order.programmes.domain.MemberDetails;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -47,6 +50,17 @@ public class Members {
                 .param("name", name)
                 .query(Row.to(Members::member))
                 .optional();
+    }
+
+    /// Returns these members by id, also the removed ones.
+    public Map<UUID, Member> findAll(Collection<UUID> ids) {
+        return jdbc
+                .sql("select * from programme_member where id = any(:ids)")
+                .param("ids", ids.toArray(UUID[]::new))
+                .query(Row.to(Members::member))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Member::id, member -> member));
     }
 
     public Optional<Member> findByCard(String card) {

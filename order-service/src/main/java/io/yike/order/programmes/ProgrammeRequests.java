@@ -51,7 +51,7 @@ public class ProgrammeRequests {
         if (!isUnderProgramme) {
             return null;
         }
-        if (card != null && !isAtCounter) {
+        if (card != null && buyer.role() != Buyer.Role.STORE) {
             throw refused(new ProgrammeRefusal(ProgrammeRefusal.Rule.CARD_UNKNOWN, "card"));
         }
         if (buyer.role() == Buyer.Role.PLATFORM) {

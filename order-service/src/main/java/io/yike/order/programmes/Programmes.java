@@ -7,6 +7,7 @@ import io.yike.order.programmes.domain.Programme;
 import io.yike.order.programmes.domain.RenewalPeriod;
 import io.yike.order.wire.Rows;
 import java.sql.SQLException;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -34,13 +35,15 @@ public class Programmes {
     public boolean save(Programme programme) {
         return jdbc.sql("""
                 insert into programme as p
-                    (id, platform_id, name, second_name, store_ids, starts_on, ends_on, period, goods, version,
+                    (id, platform_id, name, second_name, store_ids, starts_on, ends_on, period,
+                            weekdays, goods, version,
                      created_at)
-                values (:id, :platformId, :name, :secondName, :storeIds, :from, :until, :period, :goods::jsonb,
+                values (:id, :platformId, :name, :secondName, :storeIds, :from, :until, :period, :weekdays::jsonb,
+                            :goods::jsonb,
                     :version, :createdAt)
                 on conflict (id) do update
                 set name = excluded.name, second_name = excluded.second_name, store_ids = excluded.store_ids,
-                    starts_on = excluded.starts_on, ends_on = excluded.ends_on, goods = excluded.goods,
+                    starts_on = excluded.starts_on, ends_on = excluded.ends_on, weekdays = excluded.weekdays, goods = excluded.goods,
                     version = excluded.version
                 where p.version = excluded.version - 1
                 """)
@@ -52,6 +55,7 @@ public class Programmes {
                         .param("from", programme.from())
                         .param("until", programme.until())
                         .param("period", WireValues.wireValue(programme.period()))
+                        .param("weekdays", Rows.json(programme.weekdays()))
                         .param("goods", Rows.json(programme.goods()))
                         .param("version", programme.version())
                         .param("createdAt", Row.utc(programme.createdAt()))
@@ -112,6 +116,7 @@ public class Programmes {
                 LocalDate.parse(row.text("starts_on")),
                 row.findText("ends_on").map(LocalDate::parse).orElse(null),
                 WireValues.constant(RenewalPeriod.class, row.text("period")),
+                List.of(Rows.read(row.text("weekdays"), DayOfWeek[].class)),
                 List.of(Rows.read(row.text("goods"), Programme.Good[].class)),
                 row.number("version"),
                 row.instant("created_at"));

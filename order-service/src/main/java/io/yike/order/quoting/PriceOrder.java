@@ -74,6 +74,10 @@ public class PriceOrder {
             Known(Basket basket, Money deliveryFee, long metres) {
                 this(basket, deliveryFee, metres, null, null, false, null);
             }
+
+            public Known withFeeAtMost(Money fee) {
+                return new Known(basket, deliveryFee.min(fee), metres, storeId, pricedAtStoreId, ageRestricted, slot);
+            }
         }
 
         record Forbidden(BasketRefusal refusal) implements Price {}

@@ -1,14 +1,21 @@
 package io.yike.order.rounds;
 
 import io.yike.kit.deadline.Deadlines;
+import io.yike.kit.problem.Problem;
+import io.yike.kit.problem.ProblemException;
 import io.yike.order.quoting.domain.Window;
+import io.yike.order.rounds.domain.Meal;
 import io.yike.order.rounds.domain.PostponeRefusal;
 import io.yike.order.rounds.domain.Round;
 import io.yike.order.rounds.domain.RoundState;
 import io.yike.order.rounds.domain.RoundTerms;
+import io.yike.order.wire.Wire;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 
 /// Opens, closes, postpones and cancels rounds, in the caller's transaction.
@@ -48,7 +55,7 @@ public class ChangeRound {
             var _ = points.getInUse(pointId, terms.storeId());
         }
         Round round = Round.opened(id, terms, now);
-        rounds.add(round);
+        publishOnce(() -> rounds.add(round));
         deadlines.set(CLOSING, id.toString(), terms.closesAt());
         return round;
     }
@@ -72,7 +79,7 @@ public class ChangeRound {
         if (refusal != null) {
             return refusal;
         }
-        rounds.saveTimes(round.postponed(nextClose, window));
+        publishOnce(() -> rounds.saveTimes(round.postponed(nextClose, window)));
         if (!nextClose.equals(round.terms().closesAt())) {
             deadlines.set(CLOSING, id.toString(), nextClose);
         }
@@ -85,11 +92,39 @@ public class ChangeRound {
     /// Cancels the round. Returns it unchanged if it has already failed or its window has ended.
     public Round cancel(UUID id, Instant now) {
         Round round = rounds.lock(id);
-        if (round.state().hasFailed() || !now.isBefore(round.terms().window().end())) {
+        if (round.isOver(now)) {
             return round;
         }
         deadlines.clear(CLOSING, id.toString());
         return save(round.cancelled(), now);
+    }
+
+    /// Changes a meal's menu and portions. The round's lock keeps an order from passing the new limits.
+    ///
+    /// @throws ProblemException 409 if the meal is over, or more portions are ordered; 422 for a group buy
+    public void editMeal(UUID id, UnaryOperator<Meal> edit, Instant now) {
+        Round round = rounds.lock(id);
+        Meal next = edit.apply(Optional.ofNullable(round.terms().meal()).orElseThrow(() -> notAMeal(null)));
+        if (round.isOver(now)) {
+            throw new ProblemException(
+                    Problem.conflict("round_over", "The round was cancelled or its window has ended"));
+        }
+        if (next.left(round.ordered()).values().stream().anyMatch(left -> left < 0)) {
+            throw new ProblemException(Problem.conflict("portions_ordered", "More portions are ordered already"));
+        }
+        rounds.saveMeal(id, next);
+    }
+
+    public static ProblemException notAMeal(@Nullable String field) {
+        return Wire.refused("not_a_meal", "Only a meal has a menu and portions", field);
+    }
+
+    private static void publishOnce(Runnable write) {
+        try {
+            write.run();
+        } catch (DuplicateKeyException _) {
+            throw Wire.refused("meal_exists", "The store has published this meal already", "window");
+        }
     }
 
     private Round save(Round round, Instant now) {

@@ -13,6 +13,7 @@ import io.yike.order.ordering.OrderAccess;
 import io.yike.order.ordering.OrderContacts;
 import io.yike.order.ordering.Orders;
 import io.yike.order.ordering.domain.Actor;
+import io.yike.order.ordering.domain.Agreement;
 import io.yike.order.ordering.domain.CancelReason;
 import io.yike.order.ordering.domain.Collecting;
 import io.yike.order.ordering.domain.Decision;
@@ -20,6 +21,7 @@ import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderRefusal;
 import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.ordering.domain.OrderStatus;
 import io.yike.order.rounds.domain.BagHandler;
 import io.yike.order.rounds.domain.PackingSheet;
 import io.yike.order.rounds.domain.PickupPoint;
@@ -102,15 +104,12 @@ public class RoundBags {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Completes a pickup at the round's point, or an entered one, without its code. Repeating it changes nothing.
+    /// Completes a pickup that needs no code. Repeating it changes nothing.
     @Transactional
     public void handOver(Round round, UUID orderId, boolean ageChecked, Caller caller) {
         BagHandler handler = lockedHandler(round, caller);
-        Order order = lockedOrder(
-                round,
-                orderId,
-                visibleTo(handler, round, caller)
-                        .and(found -> found.isEntered() || found.agreement().pickupPointId() != null));
+        Order order =
+                lockedOrder(round, orderId, visibleTo(handler, round, caller).and(RoundBags::needsNoCode));
         if (order.state() instanceof OrderState.Completed) {
             return;
         }
@@ -125,16 +124,31 @@ public class RoundBags {
         requireAllowed(changeOrder.change(
                 orderId,
                 locked -> Collecting.handOverByName(
-                        locked, Actor.store(round.terms().storeId()), clock.instant())));
+                        locked,
+                        Actor.store(round.terms().storeId()),
+                        handler == BagHandler.ORGANISER,
+                        clock.instant())));
+    }
+
+    /// The buyer gives a name at a pickup point or for an entered order, and a member shows a card at a meal.
+    private static boolean needsNoCode(Order order) {
+        Agreement agreement = order.agreement();
+        return order.isEntered()
+                || agreement.pickupPointId() != null
+                || (agreement.meal() != null && agreement.programme() != null);
     }
 
     /// Withdraws an entered order in the store's name, so its buyer pays nothing.
     @Transactional
     public void cancel(Round round, UUID orderId, Caller caller) {
-        var _ = lockedOrder(
-                round,
-                orderId,
-                visibleTo(lockedHandler(round, caller), round, caller).and(Order::isEntered));
+        BagHandler handler = lockedHandler(round, caller);
+        Order order =
+                lockedOrder(round, orderId, visibleTo(handler, round, caller).and(Order::isEntered));
+        boolean mayHaveLeft = order.state().status() == OrderStatus.READY
+                || !clock.instant().isBefore(round.terms().window().start());
+        if (handler == BagHandler.ORGANISER && mayHaveLeft && !(order.state() instanceof OrderState.Ended)) {
+            throw new ProblemException(Problem.conflict("bag_packed", "Only the store can cancel a packed bag"));
+        }
         requireAllowed(cancelOrder.cancel(
                 orderId,
                 CancelReason.CHANGED_MIND,

@@ -8,6 +8,7 @@ import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderContacts;
 import io.yike.order.ordering.OrderDraft;
 import io.yike.order.ordering.OrderOption;
+import io.yike.order.ordering.domain.Agreement;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.PickupPlace;
 import io.yike.order.programmes.ProgrammeRequests;
@@ -25,9 +26,12 @@ import io.yike.order.rounds.domain.RoundTerms;
 import io.yike.order.wire.Wire;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -69,6 +73,7 @@ public class RoundRequests {
                 throw Wire.refused("item_not_in_round", "The round does not offer the item", "lines[" + i + "].sku");
             }
         }
+        requirePortions(round, input.lines().stream().map(line -> Map.entry(line.sku(), line.quantity())));
         return new BasketInput(
                 input.pricedBy(),
                 input.kind(),
@@ -100,8 +105,9 @@ public class RoundRequests {
 
     /// Returns the buyer of an entered order, which is the round's store. A chain must be expanded.
     ///
+    /// @param hasCard whether the request names a member, which only the store may do
     /// @throws ProblemException 422 unless the caller is that store, or its organiser and the order a pickup
-    public Buyer buyerOfEntered(Caller caller, RequestedBasket basket) {
+    public Buyer buyerOfEntered(Caller caller, RequestedBasket basket, boolean hasCard) {
         Round round = Optional.ofNullable(basket.stores().roundId())
                 .flatMap(rounds::find)
                 .orElseThrow(() -> notPossibleIfEntered("roundId"));
@@ -110,8 +116,8 @@ public class RoundRequests {
                         "entering_not_allowed",
                         "Only the round's store or its organiser can enter an order",
                         "entered"));
-        if (handler == BagHandler.ORGANISER && basket.fulfilment() != Fulfilment.PICKUP) {
-            throw notPossibleIfEntered("fulfilment");
+        if (handler == BagHandler.ORGANISER && (hasCard || basket.fulfilment() != Fulfilment.PICKUP)) {
+            throw notPossibleIfEntered(hasCard ? "card" : "fulfilment");
         }
         return new Buyer(Buyer.Role.STORE, round.terms().storeId(), null);
     }
@@ -173,12 +179,16 @@ public class RoundRequests {
 
             @Override
             public OrderDraft adjust(OrderDraft draft, Instant now) {
-                if (draft.basket().fulfilment() != Fulfilment.PICKUP) {
-                    return draft;
+                RoundTerms terms = rounds.find(roundId).orElseThrow().terms();
+                Agreement agreement = draft.agreement();
+                if (terms.meal() != null) {
+                    agreement = agreement.with(
+                            Objects.requireNonNull(agreement.namedStore()).inMeal());
                 }
-                PickupPlace place = placeOf(rounds.find(roundId).orElseThrow().terms());
-                return draft.with(
-                        draft.buyer(), draft.basket(), draft.agreement().with(place));
+                if (draft.basket().fulfilment() == Fulfilment.PICKUP) {
+                    agreement = agreement.with(placeOf(terms));
+                }
+                return draft.with(draft.buyer(), draft.basket(), agreement);
             }
 
             @Override
@@ -223,6 +233,20 @@ public class RoundRequests {
         if (residentId != null && most != null && rounds.placesOf(locked.id(), residentId) >= most) {
             throw refused(JoinRefusal.ROUND_ALREADY_JOINED);
         }
+        requirePortions(locked, draft.basket().lines().stream().map(line -> Map.entry(line.sku(), line.quantity())));
+    }
+
+    /// @param lines each with its SKU and quantity
+    private static void requirePortions(Round round, Stream<Map.Entry<String, Integer>> lines) {
+        Map<String, Integer> left = round.portionsLeft();
+        lines.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Integer::sum))
+                .forEach((sku, wanted) -> {
+                    if (wanted > left.getOrDefault(sku, wanted)) {
+                        throw new ProblemException(
+                                Problem.conflict("portions_used", "The meal has too few portions left")
+                                        .withDetail(left.get(sku) + " of " + sku + " left"));
+                    }
+                });
     }
 
     /// Returns the 409 problem whose code is the name of the refusal.

@@ -7,6 +7,7 @@ import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.quoting.domain.Window;
+import io.yike.order.rounds.domain.Meal;
 import io.yike.order.rounds.domain.Round;
 import io.yike.order.rounds.domain.RoundState;
 import io.yike.order.rounds.domain.RoundTerms;
@@ -16,11 +17,14 @@ import io.yike.travel.Coordinate;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Stores rounds and the orders that joined them. The counts are always read from the orders.
 @Repository
@@ -35,7 +39,13 @@ public class Rounds {
             """;
 
     private static final String COUNTED = """
-            select r.*, counts.* from chosen r, lateral (
+            select r.*, counts.*, (
+                select coalesce(jsonb_object_agg(sku, quantity), '{}') from (
+                    select l.sku, sum(l.quantity) as quantity
+                    from round_order joined join orders o on o.id = joined.order_id join order_line l on l.order_id = o.id
+                    where r.meal and joined.round_id = r.id and o.state not in ('cancelled', 'unfulfilled')
+                    group by l.sku) sums) as ordered
+            from chosen r, lateral (
                 select count(*)::int as places,
                     (count(distinct coalesce(o.resident_id, o.id))
                         filter (where o.state <> 'placed'))::int as authorised
@@ -53,15 +63,16 @@ public class Rounds {
         RoundTerms terms = round.terms();
         Instant opensToAllAt = terms.opensToAllAt();
         RoundTerms.AtPoint atPoint = terms.atPoint();
+        Meal meal = terms.meal();
         jdbc.sql("""
                 insert into round (id, store_id, store_name, title, items, closes_at, window_start, window_end,
                     fewest_orders, most_orders, place, latitude, longitude, opened_at, state, programme_id,
                     opens_to_all_at, orders_per_resident, store_second_name, second_title, second_place,
-                            pickup_point_id, share_basis_points)
+                            pickup_point_id, share_basis_points, meal, menu, portions)
                 values (:id, :storeId, :storeName, :title, :items::jsonb, :closesAt, :start, :end,
                     :fewest, :most, :place, :latitude, :longitude, :openedAt, 'open', :programmeId,
                     :opensToAllAt, :ordersPerResident, :storeSecondName, :secondTitle, :secondPlace,
-                            :pickupPointId, :share)
+                            :pickupPointId, :share, :meal, :menu, :portions::jsonb)
                 """)
                 .param("id", round.id())
                 .param("storeId", terms.storeId())
@@ -84,6 +95,9 @@ public class Rounds {
                 .param("secondPlace", terms.secondNames().place())
                 .param("pickupPointId", terms.pickupPointId())
                 .param("share", atPoint == null ? null : atPoint.shareBasisPoints())
+                .param("meal", meal != null)
+                .param("menu", meal == null ? null : meal.menu())
+                .param("portions", Rows.json(meal == null ? Map.of() : meal.portions()))
                 .param("openedAt", Row.utc(round.openedAt()))
                 .update();
     }
@@ -104,6 +118,7 @@ public class Rounds {
                         round.orders(),
                         now)
                 .secondTitle(round.terms().secondNames().title())
+                .meal(round.terms().meal() == null ? null : Boolean.TRUE)
                 .reason(round.reason());
         outbox.append(new OutgoingEvent(RoundClosed.TYPE, round.id().toString(), round.sequence(), closed));
     }
@@ -116,6 +131,14 @@ public class Rounds {
                 .param("closesAt", Row.utc(terms.closesAt()))
                 .param("start", Row.utc(terms.window().start()))
                 .param("end", Row.utc(terms.window().end()))
+                .update();
+    }
+
+    void saveMeal(UUID id, Meal meal) {
+        jdbc.sql("update round set menu = :menu, portions = :portions::jsonb where id = :id")
+                .param("id", id)
+                .param("menu", meal.menu())
+                .param("portions", Rows.json(meal.portions()))
                 .update();
     }
 
@@ -184,6 +207,7 @@ public class Rounds {
             @Nullable UUID storeId,
             @Nullable UUID programmeId,
             @Nullable UUID pickupPointId,
+            @Nullable Boolean isMeal,
             @Nullable Coordinate near,
             @Nullable Instant from,
             @Nullable Instant until) {
@@ -201,6 +225,7 @@ public class Rounds {
                             and (:storeId::uuid is null or store_id = :storeId)
                             and (:programmeId::uuid is null or programme_id = :programmeId)
                             and (:pickupPointId::uuid is null or pickup_point_id = :pickupPointId)
+                            and (:meal::boolean is null or meal = :meal)
                             and (:from::timestamptz is null or window_start >= :from)
                             and (:until::timestamptz is null or window_start < :until)
                             and (:latitude::float8 is null
@@ -211,6 +236,7 @@ public class Rounds {
                 .param("storeId", filter.storeId())
                 .param("programmeId", filter.programmeId())
                 .param("pickupPointId", filter.pickupPointId())
+                .param("meal", filter.isMeal())
                 .param("from", WireValues.timeOrNull(filter.from()))
                 .param("until", WireValues.timeOrNull(filter.until()))
                 .param("now", Row.utc(now))
@@ -247,11 +273,19 @@ public class Rounds {
                                 row.findText("store_second_name").orElse(null),
                                 row.findText("second_title").orElse(null),
                                 row.findText("second_place").orElse(null)),
-                        pointId == null ? null : new RoundTerms.AtPoint(pointId, row.integer("share_basis_points"))),
+                        pointId == null ? null : new RoundTerms.AtPoint(pointId, row.integer("share_basis_points")),
+                        row.flag("meal")
+                                ? new Meal(row.findText("menu").orElse(null), quantities(row.text("portions")))
+                                : null),
                 row.instant("opened_at"),
                 state,
                 row.integer(state.hasFailed() ? "orders_at_close" : "authorised"),
                 row.integer("places"),
+                quantities(row.text("ordered")),
                 row.number("sequence"));
+    }
+
+    private static Map<String, Integer> quantities(String json) {
+        return JsonMapper.shared().readValue(json, new TypeReference<Map<String, Integer>>() {});
     }
 }

@@ -2,7 +2,9 @@ package io.yike.order.wire;
 
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.MoneyJson;
+import io.yike.contracts.order.model.PortionsJson;
 import io.yike.contracts.order.model.PriceJson;
+import io.yike.contracts.order.model.WeekdayJson;
 import io.yike.facts.PhoneNumbers;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
@@ -12,7 +14,13 @@ import io.yike.kit.security.Role;
 import io.yike.payments.Money;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Datum;
+import java.time.DayOfWeek;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +50,41 @@ public final class Wire {
     /// Converts a point of any datum to WGS 84, which the rest of the service uses.
     public static Coordinate coordinate(GeoPointJson point) {
         return Datum.convert(point.getLat(), point.getLng(), point.getDatum());
+    }
+
+    /// Converts the days of a request, sorted and without repetitions.
+    public static List<DayOfWeek> weekdays(@Nullable List<WeekdayJson> days) {
+        return days == null
+                ? List.of()
+                : days.stream()
+                        .map(day -> DayOfWeek.valueOf(day.name()))
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    public static List<WeekdayJson> weekdaysJson(List<DayOfWeek> days) {
+        return days.stream().map(day -> WeekdayJson.valueOf(day.name())).toList();
+    }
+
+    /// Converts the portions of a request to quantities by SKU, in the request's sequence.
+    ///
+    /// @throws ProblemException 422 if an item is listed twice
+    public static Map<String, Integer> portions(@Nullable List<PortionsJson> portions, String field) {
+        Map<String, Integer> bySku = new LinkedHashMap<>();
+        for (PortionsJson each : Objects.requireNonNullElse(portions, List.<PortionsJson>of())) {
+            if (bySku.put(each.getSku(), each.getQuantity()) != null) {
+                throw refused("duplicate_sku", "An item is listed twice", field);
+            }
+        }
+        return bySku;
+    }
+
+    public static List<PortionsJson> portionsJson(Map<String, Integer> bySku) {
+        return new TreeMap<>(bySku)
+                .entrySet().stream()
+                        .map(each -> new PortionsJson(each.getKey(), each.getValue()))
+                        .toList();
     }
 
     /// Returns the 422 problem for a request that breaks a rule.

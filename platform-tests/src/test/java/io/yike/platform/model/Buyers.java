@@ -241,8 +241,7 @@ record Buyers(District district, ServiceApi orders) {
     }
 
     void cancel(Sale sale) {
-        if (sale.kind == Kind.ENTERED && sale.isAtPoint() && district.oneIn(2)) {
-            district.organisers.cancel(sale);
+        if (sale.kind == Kind.ENTERED && sale.isAtPoint() && district.oneIn(2) && district.organisers.cancel(sale)) {
             return;
         }
         JsonNode terms = orders.get(sale.buyer, sale.path() + "/cancellation-terms?reason=changed_mind")

@@ -95,10 +95,16 @@ final class Organisers {
         bags.getOrDefault(current(), List.of()).add(new Bag(sale, isByOrganiser));
     }
 
-    void cancel(Sale sale) {
+    /// Returns false if the bag is already packed.
+    boolean cancel(Sale sale) {
+        var response = orders.post(current(), bagPath(sale) + "/cancel", null);
+        if (response.code().equals("bag_packed")) {
+            return false;
+        }
+        response.ok();
         district.note("cancellation", sale, "by the organiser");
         sale.cancelledBy = sale.buyer;
-        orders.post(current(), bagPath(sale) + "/cancel", null).ok();
+        return true;
     }
 
     private static String bagPath(Sale sale) {

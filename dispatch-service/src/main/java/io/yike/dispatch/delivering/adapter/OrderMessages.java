@@ -168,7 +168,8 @@ class OrderMessages {
                                 line.category()))
                         .toList(),
                 Boolean.TRUE.equals(accepted.ageRestricted()),
-                false);
+                false,
+                Boolean.TRUE.equals(accepted.entered()));
     }
 
     private static @Nullable Integer integer(@Nullable Number number) {

@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
 /// @param number the order's short number; null for orders of earlier releases
 /// @param ageRestricted whether the bag has alcohol or tobacco
 /// @param ageChecked whether the courier reported an age check at the handover
-public record BagLabel(@Nullable Integer number, List<Item> items, boolean ageRestricted, boolean ageChecked) {
+/// @param entered whether the store entered the order for a customer who may have no phone
+public record BagLabel(
+        @Nullable Integer number, List<Item> items, boolean ageRestricted, boolean ageChecked, boolean entered) {
 
-    public static final BagLabel NONE = new BagLabel(null, List.of(), false, false);
+    public static final BagLabel NONE = new BagLabel(null, List.of(), false, false, false);
 
     public BagLabel {
         items = List.copyOf(items);
@@ -29,6 +31,6 @@ public record BagLabel(@Nullable Integer number, List<Item> items, boolean ageRe
             @Nullable String category) {}
 
     BagLabel withAgeChecked() {
-        return new BagLabel(number, items, ageRestricted, true);
+        return new BagLabel(number, items, ageRestricted, true, entered);
     }
 }

@@ -42,9 +42,10 @@ public record DeliveryOrder(
         boolean cardPossible,
         @Nullable UUID previousDeliveryId) {
 
-    /// Whether it is a counter order of a customer with neither a platform nor an account.
-    public boolean isAnonymousCounterOrder() {
-        return platformId == null && residentId == null;
+    /// Whether the store acts for the customer: it has entered the order, or the customer has neither a platform nor an
+    /// account.
+    public boolean isStoreActingForCustomer() {
+        return label.entered() || (platformId == null && residentId == null);
     }
 
     /// Whether the store may deliver the order itself. An order for a locker cell always goes to couriers.

@@ -49,7 +49,7 @@ public final class DeliveryWire {
                 .load(load(order.load()))
                 .number(order.label().number())
                 .handledBy(handler(delivery))
-                .anonymousCounterOrder(order.isAnonymousCounterOrder() ? Boolean.TRUE : null)
+                .anonymousCounterOrder(order.isStoreActingForCustomer() ? Boolean.TRUE : null)
                 .ageRestricted(order.label().ageRestricted() ? Boolean.TRUE : null)
                 .ageChecked(order.label().ageChecked() ? Boolean.TRUE : null)
                 .previousDeliveryId(order.previousDeliveryId())

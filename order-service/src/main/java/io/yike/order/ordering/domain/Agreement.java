@@ -125,6 +125,11 @@ public record Agreement(
         return namedStore == null ? null : namedStore.roundId();
     }
 
+    /// True if the order has joined a meal, and otherwise null.
+    public @Nullable Boolean meal() {
+        return namedStore == null ? null : namedStore.meal();
+    }
+
     /// The pickup point at which the buyer collects the order; null for any other order.
     public @Nullable UUID pickupPointId() {
         return pickupPlace == null ? null : pickupPlace.pickupPointId();

@@ -46,14 +46,14 @@ public final class Collecting {
         return order.ignored();
     }
 
-    /// Completes a round's pickup without its code. Once the window has begun, the bag in the buyer's hand counts for
-    /// more than the store's report that it is packed.
-    public static Decision handOverByName(Order order, Actor store, Instant at) {
+    /// Completes a round's pickup without its code. The bag in the buyer's hand counts for more than the store's report
+    /// that it is packed, unless an organiser taps before the window.
+    public static Decision handOverByName(Order order, Actor store, boolean isByOrganiser, Instant at) {
         Window window = order.window();
         return order.state() instanceof OrderState.Accepted(Acceptance bag)
                         && order.fulfilment() == Fulfilment.PICKUP
                         && window != null
-                        && !at.isBefore(window.start())
+                        && !(isByOrganiser && at.isBefore(window.start()))
                 ? order.completed(bag, store, order.payBy().isAtTheDoor() ? order.total() : null, at)
                 : order.collect(store, at);
     }

@@ -10,14 +10,20 @@ import org.jspecify.annotations.Nullable;
 /// @param payee whether the buyer pays this store directly
 /// @param except the stores that the order's quote left out
 /// @param roundId the store's round that the order has joined; null for none
+/// @param meal true if that round is a meal, and otherwise null
 public record NamedStore(
         UUID id,
         @Nullable String name,
         boolean payee,
         List<UUID> except,
-        @Nullable UUID roundId) {
+        @Nullable UUID roundId,
+        @Nullable Boolean meal) {
 
     public NamedStore {
         except = List.copyOf(except);
+    }
+
+    public NamedStore inMeal() {
+        return new NamedStore(id, name, payee, except, roundId, true);
     }
 }

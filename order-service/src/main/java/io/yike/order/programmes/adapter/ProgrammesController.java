@@ -196,6 +196,7 @@ class ProgrammesController implements ProgrammesApi {
                 terms.getFrom(),
                 until,
                 WireValues.constant(RenewalPeriod.class, terms.getPeriod().getValue()),
+                Wire.weekdays(terms.getWeekdays()),
                 List.copyOf(goods.values()),
                 version,
                 createdAt);
@@ -214,6 +215,7 @@ class ProgrammesController implements ProgrammesApi {
                 .storeIds(programme.storeIds())
                 .from(programme.from())
                 .until(programme.until())
+                .weekdays(Wire.weekdaysJson(programme.weekdays()))
                 .period(ProgrammePeriodJson.fromValue(WireValues.wireValue(programme.period())))
                 .goods(programme.goods().stream()
                         .map(ProgrammesController::goodView)

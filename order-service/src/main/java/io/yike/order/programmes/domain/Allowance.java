@@ -30,10 +30,13 @@ public record Allowance(
         return maxPieces == null ? null : Math.max(0, maxPieces - piecesUsed.getOrDefault(good.sku(), 0));
     }
 
-    /// The first day of the next period; null if the programme ends before it.
+    /// The first day after this period on which the programme applies; null if it ends before.
     public @Nullable LocalDate renewsOn() {
         LocalDate next = programme.period().after(periodStart);
-        return programme.runsOn(next) ? next : null;
+        return next.datesUntil(next.plusWeeks(1))
+                .filter(programme::appliesOn)
+                .findFirst()
+                .orElse(null);
     }
 
     /// Checks a basket at the store's prices.

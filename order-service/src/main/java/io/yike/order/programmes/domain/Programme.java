@@ -1,6 +1,7 @@
 package io.yike.order.programmes.domain;
 
 import io.yike.payments.Money;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param platformId the office, which pays the subsidies
 /// @param secondName the name in a second language; null for none
 /// @param until the last day; null for no end
+/// @param weekdays the days on which it applies; empty for every day
 public record Programme(
         UUID id,
         UUID platformId,
@@ -22,12 +24,14 @@ public record Programme(
         LocalDate from,
         @Nullable LocalDate until,
         RenewalPeriod period,
+        List<DayOfWeek> weekdays,
         List<Good> goods,
         long version,
         Instant createdAt) {
 
     public Programme {
         storeIds = List.copyOf(storeIds);
+        weekdays = List.copyOf(weekdays);
         goods = List.copyOf(goods);
     }
 
@@ -54,11 +58,16 @@ public record Programme(
         return !day.isBefore(from) && (until == null || !day.isAfter(until));
     }
 
+    /// Whether it runs on that day, and that is one of its weekdays.
+    public boolean appliesOn(LocalDate day) {
+        return runsOn(day) && (weekdays.isEmpty() || weekdays.contains(day.getDayOfWeek()));
+    }
+
     /// Returns why the store cannot hand over goods of this programme on that day, or null if it can.
     public @Nullable ProgrammeRefusal refusal(UUID storeId, LocalDate day) {
         if (!storeIds.contains(storeId)) {
             return new ProgrammeRefusal(ProgrammeRefusal.Rule.STORE_NOT_IN_PROGRAMME, "programmeId");
         }
-        return runsOn(day) ? null : new ProgrammeRefusal(ProgrammeRefusal.Rule.PROGRAMME_NOT_RUNNING, "programmeId");
+        return appliesOn(day) ? null : new ProgrammeRefusal(ProgrammeRefusal.Rule.PROGRAMME_NOT_RUNNING, "programmeId");
     }
 }

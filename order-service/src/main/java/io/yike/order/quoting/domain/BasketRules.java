@@ -238,7 +238,8 @@ public record BasketRules(
         if (!end.isAfter(now)) {
             return new BasketRefusal(BasketRefusal.Rule.WINDOW_IN_THE_PAST, "window.end");
         }
-        if (end.isAfter(now.plus(furthestWindow))) {
+        // A canteen publishes next week during this one. A round checks its own limit when it opens.
+        if (end.isAfter(now.plus(furthestWindow.multipliedBy(input.stores().roundId() == null ? 1 : 2)))) {
             return new BasketRefusal(BasketRefusal.Rule.WINDOW_TOO_FAR_AHEAD, "window.end");
         }
         Instant from = start.isAfter(now) ? start : now;

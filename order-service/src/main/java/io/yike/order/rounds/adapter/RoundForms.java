@@ -1,6 +1,9 @@
 package io.yike.order.rounds.adapter;
 
+import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.NewRoundJson;
+import io.yike.contracts.order.model.PortionsJson;
+import io.yike.contracts.order.model.RoundKindJson;
 import io.yike.contracts.order.model.RoundPostponementJson;
 import io.yike.contracts.store.client.CatalogueApi;
 import io.yike.contracts.store.model.FulfilmentJson;
@@ -22,6 +25,7 @@ import io.yike.order.programmes.domain.ProgrammeRefusal;
 import io.yike.order.quoting.BasketProblems;
 import io.yike.order.quoting.CheckBasket;
 import io.yike.order.quoting.Serviceability;
+import io.yike.order.quoting.domain.BasketRefusal;
 import io.yike.order.quoting.domain.BasketRules;
 import io.yike.order.quoting.domain.Buyer;
 import io.yike.order.quoting.domain.Fulfilment;
@@ -32,7 +36,9 @@ import io.yike.order.quoting.domain.RequestedLine;
 import io.yike.order.quoting.domain.StoreChoice;
 import io.yike.order.quoting.domain.Substitution;
 import io.yike.order.quoting.domain.Window;
+import io.yike.order.rounds.ChangeRound;
 import io.yike.order.rounds.PickupPoints;
+import io.yike.order.rounds.domain.Meal;
 import io.yike.order.rounds.domain.PickupPoint;
 import io.yike.order.rounds.domain.PostponeRefusal;
 import io.yike.order.rounds.domain.Round;
@@ -70,6 +76,7 @@ class RoundForms {
     private final Programmes programmes;
     private final PickupPoints points;
     private final ZoneId zone;
+    private final Duration furthestWindow;
 
     RoundForms(
             ServiceClients clients,
@@ -81,6 +88,7 @@ class RoundForms {
         this.points = points;
         this.programmes = programmes;
         this.zone = settings.zone();
+        this.furthestWindow = settings.basket().furthestWindow();
         this.catalogue = clients.create(CatalogueApi.class, "store-service");
         this.checkBasket = checkBasket;
         this.serviceability = serviceability;
@@ -95,6 +103,11 @@ class RoundForms {
         if (request.getMostOrders() < request.getFewestOrders()) {
             throw Wire.refused("round_limits_not_possible", "The maximum is below the minimum", "mostOrders");
         }
+        Meal meal = meal(request);
+        if (meal == null && request.getFewestOrders() == 0) {
+            throw Wire.refused("round_limits_not_possible", "A group buy needs at least one order", "fewestOrders");
+        }
+        requireSoonEnough(meal, request.getWindow(), now);
         if (!closesAt.isAfter(now)) {
             throw Wire.refused("round_closes_in_the_past", "The closing time has passed", "closesAt");
         }
@@ -141,7 +154,35 @@ class RoundForms {
                 Objects.requireNonNullElse(request.getOrdersPerResident(), 1),
                 new RoundTerms.SecondNames(
                         store.getSecondName(), Stripped.optional(request.getSecondTitle()), place.secondName()),
-                place.atPoint());
+                place.atPoint(),
+                meal);
+    }
+
+    private static @Nullable Meal meal(NewRoundJson request) {
+        Map<String, Integer> portions = portions(request.getPortions(), request.getSkus());
+        if (request.getKind() == RoundKindJson.MEAL) {
+            return new Meal(Stripped.optional(request.getMenu()), portions);
+        }
+        if (request.getMenu() != null || !portions.isEmpty()) {
+            throw ChangeRound.notAMeal(portions.isEmpty() ? "menu" : "portions");
+        }
+        return null;
+    }
+
+    /// @throws ProblemException 422 unless each limit is for one of these items
+    static Map<String, Integer> portions(@Nullable List<PortionsJson> requested, List<String> skus) {
+        Map<String, Integer> portions = Wire.portions(requested, "portions");
+        if (!skus.containsAll(portions.keySet())) {
+            throw Wire.refused("item_not_in_round", "The round does not offer the item", "portions");
+        }
+        return portions;
+    }
+
+    /// The basket rules allow a round the longer limit of a meal.
+    private void requireSoonEnough(@Nullable Meal meal, TimeWindowJson window, Instant now) {
+        if (meal == null && window.getEnd().toInstant().isAfter(now.plus(furthestWindow))) {
+            throw BasketProblems.refused(new BasketRefusal(BasketRefusal.Rule.WINDOW_TOO_FAR_AHEAD, "window.end"));
+        }
     }
 
     /// Where a round is handed out.
@@ -179,7 +220,7 @@ class RoundForms {
     /// Returns the window to which a round is to be postponed.
     ///
     /// @throws ProblemException 422 if the request changes another term, or the store could not serve the window
-    Window laterWindow(Round round, RoundPostponementJson request) {
+    Window laterWindow(Round round, RoundPostponementJson request, Instant now) {
         RoundTerms terms = round.terms();
         List<String> skus = terms.items().stream().map(RoundTerms.Item::sku).toList();
         List<String> requestedSkus = request.getSkus();
@@ -190,6 +231,13 @@ class RoundForms {
         requireUnchanged("mostOrders", request.getMostOrders(), terms.mostOrders());
 
         Instant start = toStoredPrecision(request.getWindow().getStart());
+        requireSoonEnough(terms.meal(), request.getWindow(), now);
+        // Its orders have used that day's subsidies, and its regulars have chosen that weekday.
+        if (terms.meal() != null
+                && !LocalDate.ofInstant(start, zone)
+                        .equals(LocalDate.ofInstant(terms.window().start(), zone))) {
+            throw Wire.refused("meal_day_fixed", "A meal cannot move to another day", "window");
+        }
         // The item does not matter, because only a refusal for the time counts.
         RequestedBasket sample = BasketProblems.requireValid(checkBasket.check(new BasketRules.BasketInput(
                 PricedBy.STORE,

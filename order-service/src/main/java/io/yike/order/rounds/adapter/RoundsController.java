@@ -1,15 +1,19 @@
 package io.yike.order.rounds.adapter;
 
 import io.yike.contracts.common.model.TimeWindowJson;
+import io.yike.contracts.order.api.MealsApi;
 import io.yike.contracts.order.api.RoundBagsApi;
 import io.yike.contracts.order.api.RoundsApi;
+import io.yike.contracts.order.model.MenuEditJson;
 import io.yike.contracts.order.model.NewRoundJson;
 import io.yike.contracts.order.model.RoundJson;
+import io.yike.contracts.order.model.RoundKindJson;
 import io.yike.contracts.order.model.RoundPageJson;
 import io.yike.contracts.order.model.RoundPostponementJson;
 import io.yike.contracts.order.model.RoundSheetJson;
 import io.yike.contracts.order.model.RoundStateJson;
 import io.yike.kit.http.FixedFields;
+import io.yike.kit.http.OmittedFields;
 import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
@@ -17,6 +21,7 @@ import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.problem.ServiceUnavailable;
+import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
@@ -25,6 +30,7 @@ import io.yike.order.quoting.domain.Window;
 import io.yike.order.rounds.ChangeRound;
 import io.yike.order.rounds.RoundBags;
 import io.yike.order.rounds.Rounds;
+import io.yike.order.rounds.domain.Meal;
 import io.yike.order.rounds.domain.PostponeRefusal;
 import io.yike.order.rounds.domain.Round;
 import io.yike.order.rounds.domain.RoundTerms;
@@ -37,6 +43,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -48,7 +56,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-class RoundsController implements RoundsApi, RoundBagsApi {
+class RoundsController implements RoundsApi, RoundBagsApi, MealsApi {
 
     private final Rounds rounds;
     private final ChangeRound changeRound;
@@ -119,6 +127,7 @@ class RoundsController implements RoundsApi, RoundBagsApi {
             @Nullable String datum,
             @Nullable UUID storeId,
             @Nullable UUID programmeId,
+            @Nullable String kind,
             @Nullable UUID pickupPointId,
             @Nullable OffsetDateTime from,
             @Nullable OffsetDateTime until,
@@ -135,6 +144,7 @@ class RoundsController implements RoundsApi, RoundBagsApi {
                 storeId,
                 programmeId,
                 pickupPointId,
+                "any".equals(kind) ? null : "meal".equals(kind),
                 near,
                 from == null ? null : from.toInstant(),
                 until == null ? null : until.toInstant());
@@ -152,7 +162,7 @@ class RoundsController implements RoundsApi, RoundBagsApi {
 
     @Override
     public ResponseEntity<RoundJson> postponeRound(UUID roundId, RoundPostponementJson request) {
-        Window window = forms.laterWindow(accessibleRound(roundId), request);
+        Window window = forms.laterWindow(accessibleRound(roundId), request, clock.instant());
         FixedFields.requireUnchanged(
                 getRound(roundId).getBody(),
                 "programmeId",
@@ -161,6 +171,9 @@ class RoundsController implements RoundsApi, RoundBagsApi {
                 "secondPlace",
                 "point",
                 "pickupPointId",
+                "kind",
+                "menu",
+                "portions",
                 "ordersPerResident");
         OffsetDateTime requestedClose = request.getClosesAt();
         Instant closesAt = requestedClose == null ? null : RoundForms.toStoredPrecision(requestedClose);
@@ -170,6 +183,21 @@ class RoundsController implements RoundsApi, RoundBagsApi {
                 throw RoundForms.refused(refusal);
             }
         });
+        return getRound(roundId);
+    }
+
+    @Override
+    public ResponseEntity<RoundJson> editMenu(UUID roundId, MenuEditJson request) {
+        List<String> skus = accessibleRound(roundId).terms().items().stream()
+                .map(RoundTerms.Item::sku)
+                .toList();
+        Map<String, Integer> portions = RoundForms.portions(request.getPortions(), skus);
+        transaction.executeWithoutResult(_ -> changeRound.editMeal(
+                roundId,
+                meal -> new Meal(
+                        OmittedFields.omits("menu") ? meal.menu() : Stripped.optional(request.getMenu()),
+                        OmittedFields.omits("portions") ? meal.portions() : portions),
+                clock.instant()));
         return getRound(roundId);
     }
 
@@ -242,6 +270,7 @@ class RoundsController implements RoundsApi, RoundBagsApi {
 
     private RoundJson view(Round round) {
         RoundTerms terms = round.terms();
+        Meal meal = terms.meal();
         RoundStateJson state = switch (round.state()) {
             case OPEN -> RoundStateJson.OPEN;
             case GOING_AHEAD -> RoundStateJson.GOING_AHEAD;
@@ -270,6 +299,10 @@ class RoundsController implements RoundsApi, RoundBagsApi {
                 .opensToAllAt(WireValues.timeOrNull(terms.opensToAllAt()))
                 .place(terms.place())
                 .pickupPointId(terms.pickupPointId())
+                .kind(meal == null ? null : RoundKindJson.MEAL)
+                .menu(meal == null ? null : meal.menu())
+                .portions(Wire.portionsJson(meal == null ? Map.of() : meal.portions()))
+                .portionsLeft(Wire.portionsJson(round.portionsLeft()))
                 .storeSecondName(terms.secondNames().storeName())
                 .secondTitle(terms.secondNames().title())
                 .secondPlace(terms.secondNames().place());

@@ -9,6 +9,8 @@ import io.yike.contracts.order.model.RoundSheetLineJson;
 import io.yike.csv.Csv;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.domain.Order;
+import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.rounds.domain.BagHandler;
 import io.yike.order.rounds.domain.PackingSheet;
 import io.yike.order.rounds.domain.Round;
@@ -57,6 +59,12 @@ final class SheetViews {
                         lines(round, bag.goods()))
                 .number(bag.number())
                 .due(Wire.moneyOrNull(bag.due()))
+                .taken(
+                        order.fulfilment() == Fulfilment.PICKUP
+                                        && order.payBy().isAtTheDoor()
+                                        && order.state() instanceof OrderState.Completed
+                                ? Wire.money(order.total())
+                                : null)
                 .bagName(bag.name())
                 .entered(order.isEntered() ? Boolean.TRUE : null)
                 .ageRestricted(order.isAgeRestricted() ? Boolean.TRUE : null)

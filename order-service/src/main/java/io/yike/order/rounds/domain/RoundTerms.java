@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a store offers in a round. Only its times can change.
+/// What a store offers in a round. Only its times, and a meal's menu and portions, can change.
 ///
 /// @param place where pickup orders are handed out; null for the store
 /// @param point the location of that place
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param opensToAllAt until then, only members with `first` can join; null for no head start
 /// @param ordersPerResident how many places one resident may take; null for rounds of earlier releases
 /// @param atPoint null unless the round is handed out at a pickup point
+/// @param meal null for a group buy
 public record RoundTerms(
         UUID storeId,
         String storeName,
@@ -32,7 +33,8 @@ public record RoundTerms(
         @Nullable Instant opensToAllAt,
         @Nullable Integer ordersPerResident,
         SecondNames secondNames,
-        @Nullable AtPoint atPoint) {
+        @Nullable AtPoint atPoint,
+        @Nullable Meal meal) {
 
     /// The least time that a store has between the close and the window.
     public static final Duration PACKING_TIME = Duration.ofHours(2);
@@ -71,7 +73,8 @@ public record RoundTerms(
                 opensToAllAt,
                 ordersPerResident,
                 secondNames,
-                atPoint);
+                atPoint,
+                meal);
     }
 
     public @Nullable UUID pickupPointId() {

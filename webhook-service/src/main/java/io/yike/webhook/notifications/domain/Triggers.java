@@ -69,15 +69,20 @@ final class Triggers {
         Map<String, ?> data = event.data();
         return switch (moment) {
             case ORDER_CANCELLED ->
-                oneOf(
-                        data,
-                        "reason",
-                        "round_too_small",
-                        "round_cancelled",
-                        "item_sold_out",
-                        "store_closed",
-                        "store_silent");
-            case ROUND_CLOSED -> oneOf(data, "reason", "round_too_small");
+                has(data, "meal", "true") && has(data, "reason", "round_too_small", "round_cancelled")
+                        ? "meal"
+                        : oneOf(
+                                data,
+                                "reason",
+                                "round_too_small",
+                                "round_cancelled",
+                                "item_sold_out",
+                                "store_closed",
+                                "store_silent");
+            case ROUND_CLOSED ->
+                has(data, "meal", "true") && data.get("reason") == null
+                        ? "meal"
+                        : oneOf(data, "reason", "round_too_small");
             case ORDER_REFUNDED -> has(data, "byHand", "true") ? "paid" : null;
             case REFUND_DUE -> data.get("storeName") == null ? "no_name" : null;
             case ORDER_READY -> data.get("placeName") == null ? "no_name" : isBeforeWindow(event) ? "later" : null;

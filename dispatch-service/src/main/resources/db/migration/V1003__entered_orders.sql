@@ -1,0 +1,1 @@
+alter table delivery add column entered boolean not null default false;

@@ -1,0 +1,207 @@
+/// Divides a pasted menu into the texts of its days and meals. What it cannot assign is left for the clerk to place.
+import { dayIn, mealIn } from './labels.js';
+
+/** @typedef {import('./labels.js').Day} Day */
+/** @typedef {import('./labels.js').Meal} Meal */
+/** @typedef {string[][]} Grid */
+/**
+ * @typedef {{heading: string, text: string, day?: string, meal?: Meal}} Part `heading` is the day as it was pasted,
+ *   and `day` its date in the chosen week
+ */
+/** @typedef {{heading: string, label: Day, meal?: Meal, text: string, course?: string}} Found */
+
+/**
+ * @param {string} text
+ * @param {string} separator
+ * @returns {Grid}
+ */
+function split(text, separator) {
+  /** @type {Grid} */
+  const rows = [[]];
+  const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\\n]*))(${separator}|\\n)`, 'g');
+  for (const [, quoted, plain = '', end] of `${text}\n`.matchAll(cell)) {
+    rows[rows.length - 1]?.push((quoted?.replaceAll('""', '"') ?? plain).trim());
+    if (end === '\n') rows.push([]);
+  }
+  return rows.filter(row => row.some(Boolean));
+}
+
+/**
+ * Makes a row of a day, a meal and dishes from a line such as `Monday: lunch: rice`.
+ * @param {string} line
+ */
+function rowOf(line) {
+  const ends = [...line.matchAll(/[\s:：]|$|早|午|中|晚/g)].map(({ index }) => index).slice(0, 6);
+  const end = ends.reverse().find(each => dayIn(line.slice(0, each))) ?? 0;
+  const { meal = '', rest } = mealIn(line.slice(end).replace(/^[\s:：—-]+/, ''));
+  return [line.slice(0, end).replace(/[\s:：]+$/, ''), meal, rest];
+}
+
+/** @param {string} cell such as `Monday: rice`, whose commas only separate dishes */
+function isSentence(cell) {
+  const [day, , dishes] = rowOf(cell);
+  return Boolean(day && dishes);
+}
+
+/**
+ * A spreadsheet's cells are copied with tabs. A text is CSV only if all its lines have as many cells.
+ * @param {string} pasted
+ * @returns {Grid}
+ */
+function gridOf(pasted) {
+  const text = pasted.replace(/\r\n?/g, '\n');
+  if (text.includes('\t')) return split(text, '\t');
+  const csv = [',', ';']
+    .map(separator => split(text, separator))
+    .find(rows => rows.every(row => row.length > 1 && row.length === rows[0]?.length && !isSentence(row[0] ?? '')));
+  if (csv) return csv;
+  const lines = split(text, '\t').map(([line = '']) => line);
+  const rows = lines.map(rowOf);
+  if (rows.filter(([day]) => day).length < 2) return lines.map(line => [line]);
+  // What comes before the first day is a title, which may name the meal.
+  const first = rows.findIndex(([day]) => day);
+  return rows.map((row, at) => (at < first ? row.slice(0, 2) : row));
+}
+
+/** @param {Grid} grid */
+const turned = grid =>
+  Array.from({ length: Math.max(0, ...grid.map(row => row.length)) }, (_, at) => grid.map(row => row[at] ?? ''));
+
+/**
+ * Reads a day. A pair of numbers may be a price, so without a weekday it must be a date of the chosen week.
+ * @param {string} cell
+ * @param {string[]} week
+ */
+function labelOf(cell, week) {
+  const label = dayIn(cell);
+  return label && (!/^\d\d?[-/.]\d\d?$/.test(cell) || dateOf(label, week)) ? label : undefined;
+}
+
+/**
+ * @param {Day} label
+ * @param {string[]} week
+ */
+const dateOf = ({ dates }, week) => week.find(day => dates.includes(day.slice(5)));
+
+/**
+ * @param {string[]} row
+ * @param {string[]} week
+ */
+const daysIn = (row, week) => new Set(row.filter(cell => labelOf(cell, week))).size;
+
+/** @param {string} cell */
+function headingIn(cell) {
+  const { meal, rest } = mealIn(cell);
+  return rest ? undefined : meal;
+}
+
+/**
+ * Returns the day of each column of a header. An empty cell was merged with the one before it.
+ * @param {string[]} row
+ * @param {string[]} week
+ * @param {(Found | undefined)[]} above the header of the row above, which may have the weekdays of these dates
+ */
+function headerOf(row, week, above) {
+  /** @type {Found | undefined} */
+  let found;
+  /** @type {Meal | undefined} */
+  let meal;
+  return row.map((cell, at) => {
+    const label = labelOf(cell, week);
+    meal = headingIn(cell) ?? meal;
+    if (cell && cell !== found?.heading) {
+      const { weekday, dates = [] } = above[at]?.label ?? {};
+      found = label && {
+        heading: cell,
+        meal,
+        text: '',
+        label: { weekday, ...label, dates: [...dates, ...label.dates] },
+      };
+    }
+    return found;
+  });
+}
+
+/**
+ * @param {Found} found
+ * @param {string} course
+ * @param {string} dish
+ */
+function addDish(found, course, dish) {
+  const [comma, colon] = /\p{sc=Han}/u.test(course + dish) ? ['、', '：'] : [', ', ': '];
+  found.text += course && course === found.course ? comma + dish : `\n${course && course + colon}${dish}`;
+  found.course = course;
+}
+
+/**
+ * Reads a grid whose days are across. A meal's name holds from its row down, or from its column to the right.
+ * @param {Grid} grid
+ * @param {string[]} week
+ */
+function readAcross(grid, week) {
+  /** @type {Map<Found, Map<Meal | undefined, Found>>} */
+  const days = new Map();
+  /** @type {(Found | undefined)[]} */
+  let header = [];
+  /** @type {(Meal | undefined)[]} */
+  let columnMeals = [];
+  /** @type {Meal | undefined} */
+  let rowMeal;
+  let course = '';
+  for (const row of grid) {
+    const isHeader = daysIn(row, week) > 1;
+    if (isHeader) header = headerOf(row, week, header.some(day => day && days.has(day)) ? [] : header);
+    const first = header.length ? header.findIndex(Boolean) : 1;
+    for (const cell of row.slice(0, first).filter(Boolean)) {
+      const { meal, rest } = mealIn(cell);
+      if (meal) [rowMeal, columnMeals] = [meal, []];
+      course = rest;
+    }
+    if (isHeader) {
+      if (row.slice(first).some(headingIn)) rowMeal = undefined;
+      course = '';
+      continue;
+    }
+    if (row.slice(first).some(headingIn)) {
+      /** @type {Meal | undefined} */
+      let meal;
+      columnMeals = row.map(cell => (meal = headingIn(cell) ?? meal));
+      course = '';
+    }
+    for (const [at, cell] of row.entries()) {
+      const day = header[at];
+      if (!day || !cell || headingIn(cell)) continue;
+      const meal = columnMeals[at] ?? rowMeal ?? day.meal;
+      const meals = days.get(day) ?? new Map();
+      days.set(day, meals.set(meal, meals.get(meal) ?? { ...day, meal }));
+      addDish(meals.get(meal), course, cell);
+    }
+  }
+  return [...days.values()].flatMap(meals => [...meals.values()]);
+}
+
+/**
+ * @param {string} pasted
+ * @param {string[]} week its dates, from Monday
+ * @param {boolean} [byColumns] how to divide a menu whose days are not found
+ * @returns {{parts: Part[], hasDays: boolean, hasOtherDates: boolean}}
+ */
+export function readMenu(pasted, week, byColumns = false) {
+  const grid = gridOf(pasted);
+  const [across = 0, down = 0] = [grid, turned(grid)].map(rows => Math.max(0, ...rows.map(row => daysIn(row, week))));
+  const found = Math.max(across, down) > 1 ? readAcross(across >= down ? grid : turned(grid), week) : [];
+  if (!found.length) {
+    const texts = (byColumns ? turned(grid) : grid).map(cells => cells.filter(Boolean).join('\n')).filter(Boolean);
+    return { parts: texts.map(text => ({ heading: '', text })), hasDays: false, hasOtherDates: false };
+  }
+  const hasOtherDates =
+    found.some(({ label }) => label.dates.length) && !found.some(({ label }) => dateOf(label, week));
+  const dayOf = (/** @type {Day} */ label) =>
+    label.dates.length && !hasOtherDates ? dateOf(label, week) : week[label.weekday ?? -1];
+  const parts = found.map(({ heading, label, meal, text }) => {
+    // The menu of several weeks has each weekday more than once.
+    const isOnlyOne = found.filter(other => other.meal === meal && dayOf(other.label) === dayOf(label)).length === 1;
+    return { heading, meal, text: text.trim(), day: isOnlyOne ? dayOf(label) : undefined };
+  });
+  return { parts, hasDays: true, hasOtherDates };
+}

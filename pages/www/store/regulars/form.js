@@ -1,0 +1,161 @@
+/// The form that adds or changes a standing order.
+import { now, requestWithRetry } from '../../shared/api.js';
+import { chooser, formField, formValuesOf, isRunning, runAction } from '../../shared/forms.js';
+import { DAYS } from '../../shared/hours.js';
+import { UserError, commonTexts, errorMessage, localDate } from '../../shared/i18n.js';
+import { nameOf } from '../../shared/names.js';
+import { html, icon, nothing, redraw, repeat } from '../../shared/render.js';
+import { saveChange } from '../../shared/save-change.js';
+import { loadingNote } from '../../shared/statement/parts.js';
+import { mealsAround, mondayOf } from '../menu/week.js';
+import { pointList } from '../points/list.js';
+import { storeState } from '../store-state.js';
+import { deliveryOf, deliveryPart, linesOf, position, setFields } from './fields.js';
+import { placeOrders, regularList } from './list.js';
+import { texts } from './texts.js';
+
+/** @typedef {import('./list.js').Regular} Regular */
+
+/** @type {{hash: string, seen?: Regular, place: string, error: string} | null} `place` is `store`, `delivery` or a point's id */
+let form = null;
+addEventListener('hashchange', () => {
+  if (form?.hash !== location.hash) form = null;
+});
+
+/**
+ * Changes a standing order, and places the orders that it then needs.
+ * @param {Regular} seen
+ * @param {Partial<Regular>} change
+ * @param {string | null} [card] null removes the member
+ */
+export async function changeRegular(seen, change, card) {
+  const path = `/v1/standing-orders/${seen.standingOrderId}`;
+  await saveChange(path, seen, change, (latest, merged, match) => {
+    const { name, meal, weekdays, lines, pickupPointId, delivery, pause } = { ...latest, ...merged };
+    return requestWithRetry(
+      'PUT',
+      path,
+      { name, meal, weekdays, lines, pickupPointId, delivery, pause, card },
+      { match },
+    );
+  });
+  await placeAgain();
+}
+
+const placeAgain = () =>
+  regularList()
+    .reload()
+    .then(() => runAction('regulars', placeOrders));
+
+/**
+ * @param {NonNullable<typeof form>} current
+ * @param {import('../../shared/forms.js').FormValues} values
+ */
+async function save({ seen, place }, values) {
+  const card = values.card?.normalize('NFKC').replace(/[\s-]/g, '') || undefined;
+  if (card && !/^\d{16}$/.test(card)) throw new UserError(texts.sixteenDigits);
+  const member = card && (await requestWithRetry('POST', '/v1/card-lookups', { storeId: storeState.id, card }));
+  const terms = {
+    name: values.name || member?.memberName.slice(0, 40),
+    meal: values.meal || undefined,
+    weekdays: DAYS.filter(day => values[day]),
+    lines: linesOf(values),
+    pickupPointId: ['store', 'delivery'].includes(place) ? undefined : place,
+    delivery: place === 'delivery' ? await deliveryOf(values, seen?.delivery) : undefined,
+  };
+  if (!terms.name) throw new UserError(texts.needsName);
+  if (!terms.weekdays.length) throw new UserError(texts.chooseDays);
+  if (seen) await changeRegular(seen, terms, card ?? (values.withoutMember ? null : undefined));
+  else
+    await requestWithRetry('POST', '/v1/standing-orders', { ...terms, card, storeId: storeState.id }).then(placeAgain);
+  location.replace('#/regulars');
+}
+
+/**
+ * @param {NonNullable<typeof form>} current
+ * @param {import('../../types.js').Round[]} meals
+ */
+function fields(current, meals) {
+  const { seen } = current;
+  const byTime = [...meals].sort((one, other) => one.window.start.localeCompare(other.window.start));
+  const titles = [...new Set([...byTime.map(({ title }) => title), ...(seen?.meal ? [seen.meal] : [])])];
+  const skus = [...new Set([...meals.flatMap(meal => meal.skus), ...(seen?.lines ?? []).map(({ sku }) => sku)])];
+  const points = (pointList().value ?? []).filter(
+    ({ pickupPointId: id }) => id === seen?.pickupPointId || meals.some(meal => meal.pickupPointId === id),
+  );
+  const weekdays = seen?.weekdays ?? DAYS.slice(0, 5);
+  return html`${formField({ name: 'card', label: texts.card, hint: seen?.memberName ? texts.keepsCard(seen.memberName) : texts.cardHint, max: 24, isOptional: true })}
+    ${seen?.memberName || seen?.memberRemoved ? formField({ name: 'withoutMember', label: texts.withoutMember, kind: 'tick' }) : nothing}
+    ${formField({ name: 'name', label: texts.name, hint: texts.nameHint, value: seen?.name, max: 40, isOptional: true })}
+    ${formField({
+      name: 'meal',
+      label: texts.meal,
+      kind: 'choice',
+      value: seen ? (seen.meal ?? '') : titles[0],
+      isOptional: true,
+      options: [...titles.map(title => /** @type {const} */ ([title, title])), ['', texts.anyMeal]],
+    })}
+    <fieldset>
+      <legend>${texts.days}</legend>
+      <div class="row wrap">
+        ${DAYS.map((day, at) =>
+          formField({ name: day, label: commonTexts.days[at] ?? day, kind: 'tick', value: weekdays.includes(day) }),
+        )}
+      </div>
+    </fieldset>
+    <fieldset>
+      <legend>${texts.sets}</legend>
+      ${setFields(skus, seen?.lines ?? [])}
+    </fieldset>
+    ${chooser({
+      label: texts.handOver,
+      options: [
+        ['store', texts.atStore],
+        ['delivery', texts.delivery],
+        ...points.map(point => /** @type {const} */ ([point.pickupPointId, nameOf(point)])),
+      ],
+      value: current.place,
+      choose(place) {
+        current.place = place;
+        redraw();
+      },
+    })}${current.place === 'delivery' ? deliveryPart(seen?.delivery) : nothing}`;
+}
+
+/** @param {Regular} [regular] */
+export function formPart(regular) {
+  if (!form) position.reset(regular?.delivery);
+  const current = (form ??= {
+    hash: location.hash,
+    seen: regular,
+    place: regular?.delivery ? 'delivery' : (regular?.pickupPointId ?? 'store'),
+    error: '',
+  });
+  const sources = [localDate(now()), localDate(now() + 7 * 86_400_000)].map(day => mealsAround(mondayOf(day)));
+  const loading = sources.find(source => !source.value);
+  if (loading) return loadingNote(loading);
+  const meals = sources.flatMap(source => source.value ?? []);
+  if (!meals.length && !regular)
+    return html`<a class="note" href="#/menu"><span>${texts.menuFirst}</span>${icon('go')}</a>`;
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    const values = formValuesOf(event);
+    runAction('regular', () =>
+      save(current, values).catch(failure => {
+        current.error = errorMessage(failure);
+      }),
+    );
+  };
+  return repeat(
+    [regular?.standingOrderId],
+    String,
+    () =>
+      html`<form class="card" @submit=${submit}>
+        <h2>${regular ? texts.edit : texts.add}</h2>
+        ${fields(current, meals)}
+        <p class="wrong" role="alert">${current.error ? html`${icon('warn')}${current.error}` : nothing}</p>
+        <button class="go big" ?disabled=${isRunning('regular')}>
+          ${isRunning('regular') ? commonTexts.sending : commonTexts.save}
+        </button>
+      </form>`,
+  );
+}

@@ -1,0 +1,5 @@
+/// The texts of a canteen's regulars.
+import { loadTexts } from '../../shared/i18n.js';
+
+/** @type {typeof import('./zh.js').default} */
+export const texts = await loadTexts(new URL('en.js', import.meta.url));
