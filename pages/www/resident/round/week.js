@@ -1,6 +1,6 @@
 /// A canteen's coming meals, by day. Each opens its round.
 import { now } from '../../shared/api.js';
-import { formatDay, localDate } from '../../shared/i18n.js';
+import { formatDay, formatTime, localDate } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import {
@@ -12,7 +12,6 @@ import {
   roundPage,
   stateText,
   titleOf,
-  windowText,
 } from '../../shared/rounds/round.js';
 import { texts as roundsTexts } from '../../shared/rounds/texts.js';
 import { cachedFullList, cachedGet, withFullList } from '../shared/cache.js';
@@ -53,7 +52,11 @@ function content(all) {
     const places = meals.filter(other => other.title === meal.title && other.window.start === meal.window.start);
     return places[0] === meal
       ? html`<section class="card">
-          <h2>${windowText(meal)}<small>${titleOf(meal)}</small></h2>
+          <h2>
+            ${formatDay(localDate(meal.window.start))}<small
+              >${titleOf(meal)} ${formatTime(meal.window.start)}–${formatTime(meal.window.end)}</small
+            >
+          </h2>
           ${dishesOf(meal)}
           <p>${closingChip(meal)}</p>
           ${places.map(each => action(each, places.length > 1 || Boolean(each.place)))}

@@ -7,7 +7,8 @@ import { allOf } from '../../shared/lists.js';
 import { cachedResource } from '../../shared/polling.js';
 import { html, nothing, redraw } from '../../shared/render.js';
 import { canJoin, comingMealsPath } from '../../shared/rounds/round.js';
-import { lineName, storeState } from '../store-state.js';
+import { itemName } from '../goods/search.js';
+import { itemOf, storeState } from '../store-state.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./ahead.js').Member} Member */
@@ -35,7 +36,8 @@ async function reload(member) {
 /** @param {Order} order */
 const facts = ({ start, lines, fulfilment, place }) =>
   html`<span class="grow"
-    ><b>${lines.map(line => `${lineName(line)} ×\u00a0${line.quantity}`).join(commonTexts.comma)}</b
+    ><b
+      >${lines.map(line => `${itemName(itemOf(line.sku) ?? { name: line.sku })} ×\u00a0${line.quantity}`).join(commonTexts.comma)}</b
     ><small
       >${[`${formatDay(localDate(start))} ${formatTime(start)}`, fulfilment === 'delivery' ? texts.delivered : place]
         .filter(Boolean)
@@ -88,7 +90,11 @@ const askToCancel = (member, order) =>
     run: () => post(order, 'cancel').then(() => reload(member)),
   });
 
-let unfoldedFor = '';
+/** @type {Member | undefined} */
+let unfoldedFor;
+
+/** @param {Member} member */
+export const isOrderingAhead = member => member === unfoldedFor;
 
 /** @param {Member} member */
 export function comingPart(member) {
@@ -97,7 +103,7 @@ export function comingPart(member) {
   const meals = all.filter(canJoin).sort((one, other) => Date.parse(one.window.start) - Date.parse(other.window.start));
   const coming = (member.allowance.orders ?? []).filter(order => !isToday(order));
   const unfold = () => {
-    unfoldedFor = member.card;
+    unfoldedFor = member;
     redraw();
   };
   return meals.length || coming.length
@@ -107,7 +113,7 @@ export function comingPart(member) {
           ${coming.map(order => html`<li>${facts(order)}<button class="plain" @click=${() => askToCancel(member, order)}>${texts.cancel}</button></li>`)}
         </ul>
         ${
-          unfoldedFor === member.card
+          isOrderingAhead(member)
             ? ahead(module => module.aheadForm(member, meals, () => reload(member)))
             : meals.length
               ? html`<button @click=${unfold}>${texts.orderAhead}</button>`

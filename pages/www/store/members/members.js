@@ -14,7 +14,7 @@ import { sellingPrice } from '../special/price.js';
 import { itemOf, storeState, replaceItem } from '../store-state.js';
 import { lookUpItem } from '../item-search.js';
 import { texts as storeTexts } from '../texts.js';
-import { comingPart, todaysOrders, todaysPart } from './meals.js';
+import { comingPart, isOrderingAhead, todaysOrders, todaysPart } from './meals.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Allowance} Allowance */
@@ -231,6 +231,10 @@ const warning = text => html`<p class="wrong" role="alert">${text ? html`${icon(
 /** @param {Sale} current */
 function salePart(current) {
   const { allowance, quote } = current;
+  const next = html`<button class="plain" ?disabled=${isSending} @click=${close}>${texts.next}</button>`;
+  if (isOrderingAhead(current))
+    return html`<h2>${allowance.memberName}</h2>
+      ${comingPart(current)}${next}`;
   const total = quote?.total;
   const refusal =
     quote && !quote.serviceable
@@ -270,7 +274,7 @@ function salePart(current) {
               : texts.choose
       }
     </button>
-    ${comingPart(current)}<button class="plain" ?disabled=${isSending} @click=${close}>${texts.next}</button>`;
+    ${comingPart(current)}${next}`;
 }
 
 const cardForm = () =>

@@ -31,15 +31,16 @@ export function setText(sku) {
  * @param {(value: string) => unknown} change
  */
 export const portionsInput = (sku, value, change) =>
-  html`<input
-    type="number"
-    min="0"
-    max="100000"
-    placeholder=${texts.noLimit}
-    aria-label=${texts.portionsOf(setText(sku))}
-    .value=${value ?? ''}
-    @change=${(/** @type {Input} */ { target }) => change(target.value)}
-  />`;
+  html`<span class="field"
+    ><input
+      type="number"
+      min="0"
+      max="100000"
+      placeholder=${texts.noLimit}
+      aria-label=${texts.portionsOf(setText(sku))}
+      .value=${value ?? ''}
+      @change=${(/** @type {Input} */ { target }) => change(target.value)}
+  /></span>`;
 
 /**
  * @param {Week} week

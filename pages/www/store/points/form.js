@@ -12,7 +12,9 @@ import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').PickupPoint} Point */
 
+const aroundStore = storeState.profile ? [storeState.profile.point] : undefined;
 const position = new AddressForm({
+  around: () => aroundStore,
   isInline: true,
   coverage: null,
   near: () => storeState.profile?.point,

@@ -51,6 +51,8 @@ export default {
   place: 'Place them now',
   reasons: {
     member_removed: 'The office has removed this member. Choose the full price, or remove the standing order.',
+    price_unknown: 'The address is outside the delivery area, or a set is not on sale.',
     subsidy_used: 'The member has no subsidy left on that day, so nothing was ordered.',
   },
+  unfilled: days => `The order for ${days} could not be filled. Tell the regular.`,
 };

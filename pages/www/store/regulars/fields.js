@@ -14,7 +14,10 @@ import { texts } from './texts.js';
 /** @typedef {import('./list.js').Regular} Regular */
 /** @typedef {Regular['delivery']} Delivery */
 
+const aroundStore = storeState.profile ? [storeState.profile.point] : undefined;
+
 export const position = new AddressForm({
+  around: () => aroundStore,
   isInline: true,
   canLocate: false,
   coverage: null,

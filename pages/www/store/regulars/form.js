@@ -5,11 +5,13 @@ import { DAYS } from '../../shared/hours.js';
 import { UserError, commonTexts, errorMessage, localDate } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, icon, nothing, redraw, repeat } from '../../shared/render.js';
+import { canJoin } from '../../shared/rounds/round.js';
 import { saveChange } from '../../shared/save-change.js';
 import { loadingNote } from '../../shared/statement/parts.js';
 import { mealsAround, mondayOf } from '../menu/week.js';
 import { pointList } from '../points/list.js';
 import { storeState } from '../store-state.js';
+import { texts as storeTexts } from '../texts.js';
 import { deliveryOf, deliveryPart, linesOf, position, setFields } from './fields.js';
 import { placeOrders, regularList } from './list.js';
 import { texts } from './texts.js';
@@ -42,6 +44,32 @@ export async function changeRegular(seen, change, card) {
   await placeAgain();
 }
 
+/**
+ * Refuses an address that the store does not serve, while the clerk can still correct it.
+ * @param {NonNullable<Regular['delivery']>} delivery
+ * @param {Regular['lines']} lines
+ * @param {import('../../types.js').Round[]} meals
+ */
+async function checkReach({ point }, lines, meals) {
+  const meal = meals.find(
+    each =>
+      canJoin(each) &&
+      !each.pickupPointId &&
+      !each.portionsLeft?.some(left => left.quantity < (lines.find(({ sku }) => sku === left.sku)?.quantity ?? 0)) &&
+      lines.every(({ sku }) => each.skus.includes(sku)),
+  );
+  const quote =
+    meal &&
+    (await requestWithRetry('POST', '/v1/quotes', {
+      roundId: meal.roundId,
+      entered: true,
+      fulfilment: 'delivery',
+      destination: point,
+      lines,
+    }));
+  if (quote?.reason === 'out_of_reach') throw new UserError(storeTexts.counter.reasons.out_of_reach);
+}
+
 const placeAgain = () =>
   regularList()
     .reload()
@@ -49,9 +77,10 @@ const placeAgain = () =>
 
 /**
  * @param {NonNullable<typeof form>} current
+ * @param {import('../../types.js').Round[]} meals
  * @param {import('../../shared/forms.js').FormValues} values
  */
-async function save({ seen, place }, values) {
+async function save({ seen, place }, meals, values) {
   const card = values.card?.normalize('NFKC').replace(/[\s-]/g, '') || undefined;
   if (card && !/^\d{16}$/.test(card)) throw new UserError(texts.sixteenDigits);
   const member = card && (await requestWithRetry('POST', '/v1/card-lookups', { storeId: storeState.id, card }));
@@ -65,6 +94,7 @@ async function save({ seen, place }, values) {
   };
   if (!terms.name) throw new UserError(texts.needsName);
   if (!terms.weekdays.length) throw new UserError(texts.chooseDays);
+  if (terms.delivery) await checkReach(terms.delivery, terms.lines, meals);
   if (seen) await changeRegular(seen, terms, card ?? (values.withoutMember ? null : undefined));
   else
     await requestWithRetry('POST', '/v1/standing-orders', { ...terms, card, storeId: storeState.id }).then(placeAgain);
@@ -140,7 +170,7 @@ export function formPart(regular) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     const values = formValuesOf(event);
     runAction('regular', () =>
-      save(current, values).catch(failure => {
+      save(current, meals, values).catch(failure => {
         current.error = errorMessage(failure);
       }),
     );

@@ -1,5 +1,5 @@
 /// The store's standing orders, and placing the orders that their meals lack.
-import { requestWithRetry } from '../../shared/api.js';
+import { errorMessages, requestWithRetry } from '../../shared/api.js';
 import { lazyView } from '../../shared/lazy.js';
 import { fetchAll } from '../../shared/lists.js';
 import { polled } from '../../shared/polling.js';
@@ -28,6 +28,7 @@ export async function placeOrders() {
     for (const roundId of new Set(meals.map(meal => meal.roundId))) {
       /** @type {{refusals: import('../../types.js').StandingOrderRefusal[]}} */
       const result = await requestWithRetry('POST', `/v1/rounds/${roundId}/standing-orders`);
+      if (result.refusals.length) await errorMessages.load();
       for (const { standingOrderId, code } of result.refusals) refusals.set(roundId + standingOrderId, code);
     }
   } finally {

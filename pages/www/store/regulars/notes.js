@@ -34,7 +34,7 @@ function unfed() {
       weekday &&
       regular.weekdays.includes(weekday) &&
       !isPausedOn(regular, day) &&
-      !regular.meals.some(meal => meal.orderId && localDate(meal.start) === day),
+      !regular.meals.some(meal => meal.orderId && meal.state !== 'unfulfilled' && localDate(meal.start) === day),
   );
   return { day, regulars };
 }
@@ -78,9 +78,12 @@ export function missingNote() {
     return html`<li>
       <span class="grow"
         ><a href="#/regulars/${regular.standingOrderId}"><b>${regular.name}</b></a
-        ><small>${meals.map(({ start }) => formatDay(localDate(start))).join(' · ')}</small>${[...codes].map(
-          code => html`<small class="hot">${reasons[code] ?? reasons.validation_failed}</small>`,
-        )}</span
+        ><small
+          >${meals
+            .slice(0, 3)
+            .map(({ start }) => formatDay(localDate(start)))
+            .join(' · ')}${meals.length > 3 ? ' …' : ''}</small
+        >${[...codes].map(code => html`<small class="hot">${reasons[code] ?? reasons.validation_failed}</small>`)}</span
       >
     </li>`;
   };

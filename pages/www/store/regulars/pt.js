@@ -54,6 +54,8 @@ export default {
   place: 'Criar agora',
   reasons: {
     member_removed: 'O serviço removeu este membro. Escolha o preço inteiro ou remova a encomenda fixa.',
+    price_unknown: 'A morada está fora da área de entrega, ou um menu não está à venda.',
     subsidy_used: 'O membro já não tem subsídio nesse dia, por isso nada foi encomendado.',
   },
+  unfilled: days => `Não foi possível satisfazer a encomenda de ${days}. Avise a pessoa.`,
 };

@@ -7,8 +7,9 @@ import { nameOf } from '../../shared/names.js';
 import { formatPhone } from '../../shared/phone.js';
 import { html, icon, live, nothing, redraw, repeat } from '../../shared/render.js';
 import { loadingNote } from '../../shared/statement/parts.js';
+import { itemName } from '../goods/search.js';
 import { byName, pointList } from '../points/list.js';
-import { ensureItemsLoaded, lineName } from '../store-state.js';
+import { ensureItemsLoaded, itemOf } from '../store-state.js';
 import { changeRegular, formPart } from './form.js';
 import { regularList } from './list.js';
 import { missingNote, notReceived } from './notes.js';
@@ -83,12 +84,13 @@ function card(regular) {
   const { name, delivery, pickupPointId, lines, weekdays, meals } = regular;
   const missed = notReceived(regular);
   const skipped = meals.filter(meal => meal.open && meal.state === 'cancelled');
+  const unfilled = meals.filter(meal => meal.state === 'unfulfilled');
   const pause = (regular.pause?.until ?? '9') >= localDate(now()) ? regular.pause : undefined;
   const point = pickupPointId && pointList().value?.find(each => each.pickupPointId === pickupPointId);
   const facts = [
     weekdays.map(day => commonTexts.days[DAYS.indexOf(day)]).join(commonTexts.comma),
     regular.meal,
-    ...lines.map(line => `${lineName(line)} ×\u00a0${line.quantity}`),
+    ...lines.map(line => `${itemName(itemOf(line.sku) ?? { name: line.sku })} ×\u00a0${line.quantity}`),
   ];
   return html`<section class="card ${missed.length ? 'warn' : ''}">
     <h2>
@@ -96,6 +98,7 @@ function card(regular) {
       ><small>${delivery?.address ?? (point ? nameOf(point) : texts.atStore)}</small>
     </h2>
     ${missed.length ? html`<p class="hot"><b>${(delivery ? texts.notDelivered : texts.notCollected)(missed.map(dayOf).join(commonTexts.comma))}</b></p>` : nothing}
+    ${unfilled.length ? html`<p class="hot">${texts.unfilled(unfilled.map(dayOf).join(commonTexts.comma))}</p>` : nothing}
     ${regular.memberRemoved ? html`<p class="hot">${texts.reasons.member_removed}</p>` : nothing}
     ${pause ? html`<p>${texts.paused(formatDay(pause.from), pause.until ? formatDay(pause.until) : '')}</p>` : nothing}
     ${skipped.length ? html`<p>${texts.skipped(skipped.map(dayOf).join(commonTexts.comma))}</p>` : nothing}

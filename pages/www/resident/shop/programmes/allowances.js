@@ -28,7 +28,7 @@ export const programmeName = allowance => inLanguage(allowance?.name, allowance?
 export const summary = ({ subsidy, subsidyLeft, periodStart, renewsOn }) =>
   [
     subsidy.amount ? texts.left(formatMoney(subsidyLeft), formatMoney(subsidy)) : texts.limited,
-    periodStart > localDate(now())
+    periodStart > (scope.day ?? localDate(now()))
       ? texts.startsOn(formatDay(periodStart))
       : renewsOn && texts.moreOn(formatDay(renewsOn)),
   ]

@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicNode;
@@ -705,6 +706,22 @@ class DispatchAccessIT extends Journey {
         Town town = newTown();
         UUID courierId = town.onShift();
         return new Carried(town, courierId, town.accepted(), "");
+    }
+
+    @Test
+    void letsTheStoreReadTheCodeOfAMembersOrderOnlyIfItEnteredIt() {
+        Town town = newTown();
+        List<Integer> statuses = Stream.of(true, false)
+                .map(entered -> {
+                    UUID orderId = UUID.randomUUID();
+                    Map<String, Object> acceptance = town.acceptance(orderId);
+                    acceptance.put("entered", entered);
+                    Carried one = new Carried(town, UUID.randomUUID(), town.accepted(orderId, acceptance), "");
+                    return api.as(one.store()).get(one.path("/recipient-code")).status();
+                })
+                .toList();
+
+        assertThat(statuses).containsExactly(200, 404);
     }
 
     /// Creates the delivery of a counter order that has neither a platform nor a resident.

@@ -27,7 +27,6 @@ import io.yike.demo.city.samples.SampleParts.Step;
 import io.yike.demo.city.setup.OutletRegister;
 import io.yike.demo.provider.DemoAccounts;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -116,7 +115,8 @@ public final class SampleData {
         parts.add("pickup points", organiser::addPoints);
         planOrders(parts, history);
         parts.add("group buys at pickup points", organiser::openRounds);
-        parts.add("canteen's menu", new SampleMenu(town)::publish);
+        var menu = new SampleMenu(town);
+        parts.add("canteen's menu", once("sample regulars", menu::addRegulars), menu::publish);
         planCollection(parts, start);
         planCentre(parts, today);
         planCity(parts, today);
@@ -302,11 +302,7 @@ public final class SampleData {
     private void addProgramme() {
         var canteen = Canteen.open(town, Players.shop(town.district()), "sample-programme");
         canteen.enrol(Players.residentId(town.district()), Players.RESIDENT.local(), "1-301");
-        new SampleMenu(town)
-                .addRegulars(canteen.enrol(
-                        UUID.nameUUIDFromBytes("sample regular".getBytes(StandardCharsets.UTF_8)),
-                        SampleMenu.nameOfMember(),
-                        "4-102"));
+
         town.operator()
                 .postText(
                         "/v1/programmes/" + canteen.programmeId() + "/member-imports",

@@ -4,6 +4,7 @@ import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.NewRoundJson;
 import io.yike.contracts.order.model.NewStandingOrderJson;
 import io.yike.contracts.order.model.PortionsJson;
+import io.yike.contracts.order.model.ProgrammePageJson;
 import io.yike.contracts.order.model.RoundJson;
 import io.yike.contracts.order.model.RoundKindJson;
 import io.yike.contracts.order.model.RoundPageJson;
@@ -14,6 +15,7 @@ import io.yike.demo.city.StoreRequests;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.district.Name;
+import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -47,7 +49,16 @@ final class SampleMenu {
     }
 
     /// Adds the regulars, who collect their lunch on weekdays. The first has the card of a member.
-    void addRegulars(String card) {
+    void addRegulars() {
+        var programme = town.operator().get("/v1/programmes", ProgrammePageJson.class).get().getItems().stream()
+                .filter(each -> each.getStoreIds().contains(storeId))
+                .findFirst()
+                .orElseThrow();
+        String card = new Canteen(town, Players.shop(town.district()), programme.getProgrammeId())
+                .enrol(
+                        UUID.nameUUIDFromBytes("sample regular".getBytes(StandardCharsets.UTF_8)),
+                        REGULARS.getFirst().local(),
+                        "4-102");
         var weekdays = List.of(
                 WeekdayJson.MONDAY,
                 WeekdayJson.TUESDAY,
@@ -77,19 +88,16 @@ final class SampleMenu {
             if (published.stream().anyMatch(meal -> meal.getWindow().getStart().isEqual(window.getStart()))) {
                 continue;
             }
+            Name dishes = DISHES.get(day.getDayOfWeek().getValue() - 1);
             var terms = new NewRoundJson(storeId, TITLE.zh(), List.of(Canteen.SKU), day.withHour(9), window, 0, 1_000)
                     .secondTitle(TITLE.en())
                     .kind(RoundKindJson.MEAL)
-                    .menu(DISHES.get(day.getDayOfWeek().getValue() - 1).local())
+                    .menu(dishes.zh() + "\n" + dishes.en())
                     .portions(List.of(new PortionsJson(Canteen.SKU, PORTIONS)));
             var meal = shop.post("/v1/rounds", "sample-" + UUID.randomUUID(), terms, RoundJson.class)
                     .get();
             shop.post("/v1/rounds/" + meal.getRoundId() + "/standing-orders", Map.of(), JsonNode.class)
                     .get();
         }
-    }
-
-    static String nameOfMember() {
-        return REGULARS.getFirst().local();
     }
 }
