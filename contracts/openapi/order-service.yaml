@@ -5829,7 +5829,7 @@ components:
         open: {type: boolean, description: Whether the meal still takes orders.}
         orderId: {type: string, format: uuid, description: 'The order. Absent if it is missing. To skip the day, cancel it with `cancelEnteredOrder`.'}
         state: {$ref: '#/components/schemas/OrderState', description: The state of that order.}
-        notReceived: {type: boolean, description: 'True if the delivery has failed or the meal was not collected, and otherwise absent.'}
+        notReceived: {type: boolean, description: 'True if the delivery has failed, or the meal was not handed over within its window. Otherwise absent.'}
     StandingOrderPage:
       type: object
       required: [items]

@@ -42,7 +42,7 @@ const points = lazyView(() => import('./points/points.js'));
 const menu = lazyView(() => import('./menu/menu.js'));
 const regulars = lazyView(() => import('./regulars/regulars.js'));
 const regularNotes = lazyView(
-  () => import('./regulars/list.js'),
+  () => import('./regulars/board.js'),
   () => /** @type {unknown} */ (nothing),
 );
 const coupons = lazyView(() => import('./coupons/campaigns.js'));

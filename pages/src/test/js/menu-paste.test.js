@@ -61,3 +61,22 @@ test('leaves several weeks, numbered days and prices for the clerk to place', ()
   assert.deepEqual(read('Fish|Sunday roast\n3.5|4.5'), ['? - Fish\nSunday roast', '? - 3.5\n4.5']);
   assert.deepEqual(read(' \n'), []);
 });
+
+test('loses no dish beside a date column, a remark or an unknown heading', () => {
+  assert.deepEqual(read('菜谱||\n日期|星期|大荤\n1月11日|周一|红烧肉\n1月12日|周二|鱼\n备注||'), [
+    '11 - 大荤：红烧肉',
+    '12 - 大荤：鱼',
+  ]);
+  assert.deepEqual(read('周一|鱼\n周三(腊八)|粥\n周六、周日|面'), ['11 - 鱼', '13 - 粥', '? - 面']);
+  assert.deepEqual(read('周一|周二\n午餐|鱼|鸡'), ['11 lunch 鱼', '12 lunch 鸡']);
+  assert.deepEqual(read('Mon|Tue\n4|5\nA|B\n11|12\nC|D'), ['? - A', '? - B', '? - C', '? - D']);
+});
+
+test('tells a meal from a dish whose name begins alike', () => {
+  assert.deepEqual(read('周一：午餐肉炒饭\n周二：午餐：鱼；晚餐：粥'), [
+    '11 - 午餐肉炒饭',
+    '12 lunch 鱼',
+    '12 dinner 粥',
+  ]);
+  assert.deepEqual(read('Monday\nDinner roll\nTuesday\nTea cake'), ['11 - Dinner roll', '12 - Tea cake']);
+});

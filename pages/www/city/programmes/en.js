@@ -49,7 +49,8 @@ export default {
   removed: 'Removed',
   edit: 'Edit',
   addAgain: 'Add again',
-  removeMeans: 'The card stops working. Earlier uses stay in the records.',
+  removeMeans:
+    'The card stops working, and a standing order’s coming meals are cancelled. Earlier uses stay in the records.',
   replaceCard: 'Replace card',
   replaceMeans: 'The present card stops working at once. Print the new one afterwards.',
   exportData: 'Export personal data',

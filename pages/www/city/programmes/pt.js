@@ -50,7 +50,8 @@ export default {
   removed: 'Removido',
   edit: 'Editar',
   addAgain: 'Voltar a adicionar',
-  removeMeans: 'O cartão deixa de funcionar. As utilizações anteriores ficam registadas.',
+  removeMeans:
+    'O cartão deixa de funcionar e as próximas refeições de uma encomenda fixa são canceladas. As utilizações anteriores ficam registadas.',
   replaceCard: 'Substituir cartão',
   replaceMeans: 'O cartão atual deixa de funcionar de imediato. Imprima depois o novo.',
   exportData: 'Exportar dados pessoais',

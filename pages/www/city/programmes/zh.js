@@ -46,7 +46,7 @@ export default {
   removed: '已移出',
   edit: '修改',
   addAgain: '重新加入',
-  removeMeans: '卡片将立即失效，以往的使用记录会保留。',
+  removeMeans: '卡片将立即失效，长期订餐中尚未截单的餐会被取消，以往的使用记录会保留。',
   replaceCard: '挂失换卡',
   replaceMeans: '原卡将立即失效，请随后打印新卡。',
   exportData: '导出个人数据',

@@ -102,7 +102,7 @@ export function activityRows(isReserved) {
 /** Links to the resident's pickup points and programmes. */
 export const ownLinks = () =>
   html`${
-    loadStored('organises')
+    !me.isAgent && loadStored('organises')
       ? html`<a class="card row" href="/resident/organiser/"
           >${icon('people')}<b class="grow">${texts.pickupPoints}</b>${icon('go', 'faint')}</a
         >`

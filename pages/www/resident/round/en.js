@@ -21,4 +21,5 @@ export default {
   portionsLeft: n => `${n} ${n === 1 ? 'portion' : 'portions'} left`,
   freeToCancel: 'You can cancel for free until the cut-off.',
   toWeek: 'See the week’s menu',
+  alreadyOrdered: 'You have ordered this meal. To change it, cancel your order and order again.',
 };

@@ -23,4 +23,5 @@ export default {
   portionsLeft: n => `${n === 1 ? 'Resta' : 'Restam'} ${n} ${n === 1 ? 'dose' : 'doses'}`,
   freeToCancel: 'Pode cancelar sem custos até à hora limite.',
   toWeek: 'Ver a ementa da semana',
+  alreadyOrdered: 'Já encomendou esta refeição. Para a alterar, cancele a encomenda e faça outra.',
 };

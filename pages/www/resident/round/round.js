@@ -3,6 +3,7 @@
 import { logIn } from '../../shared/api.js';
 import { redraw, html, icon, nothing } from '../../shared/render.js';
 import { itemPicture } from '../../shared/goods.js';
+import { lazyView } from '../../shared/lazy.js';
 import { inLanguage, nameOf } from '../../shared/names.js';
 import {
   canJoin,
@@ -26,12 +27,16 @@ import { basket, openBasket, pieceCount, scope, syncBasketAcrossTabs, basketTota
 import { recentOrders } from '../shop/catalogue.js';
 import { priceOf, stepper } from '../shop/controls.js';
 import { importAddresses } from '../shop/addresses.js';
-import { cartSubsidy, programmeChoice } from '../shop/programmes/allowances.js';
+
 import { texts as shopTexts } from '../shop/texts.js';
 import { rulesOf, texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Round} Round */
 
+const subsidies = lazyView(
+  () => import('../shop/programmes/allowances.js'),
+  () => 0,
+);
 const checkout = lazyPage(() => import('./checkout.js'));
 
 const id = encodeURIComponent(new URLSearchParams(location.search).get('id') || '-');
@@ -78,14 +83,18 @@ function itemRow(round, item) {
 function action(round) {
   if (!canJoin(round) && round.kind) return html`<a class="button" href=${weekPage(round.storeId)}>${texts.toWeek}</a>`;
   if (!canJoin(round)) return html`<a class="button" href="/resident/shop/">${texts.goShopping}</a>`;
-  if (!mayOrder(round)) return html`<p class="note"><span>${texts.alreadyJoined}</span></p>`;
+  if (!mayOrder(round))
+    return html`<p class="note"><span>${round.kind ? texts.alreadyOrdered : texts.alreadyJoined}</span></p>`;
   // Only checkout knows a delivery's fee.
   const goods = basket.fulfilment === 'pickup' && basketTotal();
-  const total = goods && { ...goods, amount: goods.amount - cartSubsidy() };
+  const total = goods && {
+    ...goods,
+    amount: goods.amount - (me.id ? Number(subsidies(module => module.cartSubsidy())) : 0),
+  };
   const checkOut = () => (me.id ? goTo('basket') : logIn(true, `${location.pathname}${location.search}#/basket`));
-  return html`${programmeChoice()}<button class="go big end" ?disabled=${!pieceCount()} @click=${checkOut}>
-      <span class="grow">${shopTexts.checkOut}</span>${total ? formatMoney(total) : nothing}
-    </button>`;
+  return html`<button class="go big end" ?disabled=${!pieceCount()} @click=${checkOut}>
+    <span class="grow">${shopTexts.checkOut}</span>${total ? formatMoney(total) : nothing}
+  </button>`;
 }
 
 /** @param {Round} round */

@@ -18,4 +18,5 @@ export default {
   portionsLeft: (/** @type {number} */ n) => `还剩 ${n} 份`,
   freeToCancel: '截单前可免费取消。',
   toWeek: '查看一周菜单',
+  alreadyOrdered: '您已订了这一餐。如需更改，请先取消订单再重新下单。',
 };

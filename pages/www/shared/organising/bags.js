@@ -39,8 +39,10 @@ addEventListener('hashchange', () => {
  * @param {Bag} bag
  * @param {string} step
  */
-const post = ({ roundId }, { orderId }, step) =>
-  requestWithRetry('POST', `/v1/rounds/${roundId}/bags/${orderId}/${step}`);
+const post = ({ roundId }, { orderId }, step) => requestWithRetry('POST', `${bagPath(roundId, orderId)}/${step}`);
+
+/** @type {(roundId: string, orderId: string) => string} */
+const bagPath = (roundId, orderId) => `/v1/rounds/${roundId}/bags/${orderId}`;
 
 /**
  * @param {Round} round

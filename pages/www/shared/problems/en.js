@@ -490,6 +490,8 @@ export default {
   point_name_is_an_address: 'This name is public, so leave out the flat number. Put that under “Where to collect”.',
   pickup_point_retired: 'This pickup point is retired.',
   pickup_point_unknown: 'This pickup point is no longer in use.',
+  store_unknown: 'This store does not exist, or is not approved yet.',
+  not_ready: 'The store has not packed this bag yet.',
   bag_packed: 'This bag is already packed. Ask the store to cancel it.',
   delivery_fee_not_possible: 'Only a store that always delivers itself can set the fee.',
   meal_day_fixed: 'A meal cannot move to another day. Cancel it, and publish that day.',

@@ -491,6 +491,8 @@ export default {
   point_name_is_an_address: 'Este nome é público. Indique o número da porta apenas em “Onde levantar”.',
   pickup_point_retired: 'Este ponto de levantamento está desativado.',
   pickup_point_unknown: 'Este ponto de levantamento já não está em uso.',
+  store_unknown: 'Esta loja não existe ou ainda não foi aprovada.',
+  not_ready: 'A loja ainda não preparou este saco.',
   bag_packed: 'Este saco já está preparado. Peça à loja que o cancele.',
   delivery_fee_not_possible: 'Só uma loja que entrega sempre por si pode definir a taxa.',
   meal_day_fixed: 'Uma refeição não pode mudar de dia. Cancele-a e publique o outro dia.',

@@ -478,6 +478,8 @@ export default {
   point_name_is_an_address: '名称会公开显示，请不要写门牌号。门牌号请填在“取货位置”。',
   pickup_point_retired: '这个自提点已停用。',
   pickup_point_unknown: '这个自提点已不再使用。',
+  store_unknown: '门店不存在，或尚未通过审核。',
+  not_ready: '门店还没有备好这一袋。',
   bag_packed: '这一袋已经备好，请联系门店取消。',
   delivery_fee_not_possible: '只有始终自己配送的门店才能自定送餐费。',
   meal_day_fixed: '餐次不能改到另一天。请取消后重新发布。',

@@ -59,7 +59,7 @@ function dayName(day) {
 export const windowText = ({ window }) =>
   `${dayName(localDate(window.start)).replace(/^./, first => first.toUpperCase())} ${formatTime(window.start)}–${formatTime(window.end)}`;
 
-/** @param {Round} round */
+/** @param {{title: string, secondTitle?: string}} round */
 export const titleOf = ({ title, secondTitle }) => inLanguage(title, secondTitle);
 
 /** @param {Round} round */

@@ -1,10 +1,11 @@
 /// The form with which the clerk orders a coming meal for a member. The amount is confirmed before the order is placed.
 import { newIdempotencyKey, requestJson, requestWithRetry } from '../../shared/api.js';
 import { chooser, formValuesOf, isRunning, openFormDialog, runAction } from '../../shared/forms.js';
-import { UserError, errorMessage, formatMoney } from '../../shared/i18n.js';
+import { UserError, errorMessage, formatMoney, localDate } from '../../shared/i18n.js';
 import { inLanguage } from '../../shared/names.js';
 import { html, icon, nothing, redraw, repeat } from '../../shared/render.js';
-import { windowText } from '../../shared/rounds/round.js';
+import { titleOf, windowText } from '../../shared/rounds/round.js';
+import { appliesOn } from '../../shared/subsidy.js';
 import { deliveryOf, deliveryPart, linesOf, position, setFields } from '../regulars/fields.js';
 import { texts as regularTexts } from '../regulars/texts.js';
 
@@ -22,9 +23,15 @@ function edit(change) {
   redraw();
 }
 
+/**
+ * @param {Member['allowance']} allowance
+ * @param {Round} meal
+ */
+const isSubsidised = (allowance, { window }) => appliesOn(allowance, localDate(window.start));
+
 /** @param {Round} meal */
 const mealText = meal =>
-  [windowText(meal), meal.title, inLanguage(meal.place, meal.secondPlace)].filter(Boolean).join(' · ');
+  [windowText(meal), titleOf(meal), inLanguage(meal.place, meal.secondPlace)].filter(Boolean).join(' · ');
 
 /**
  * @param {Member} member
@@ -38,7 +45,7 @@ async function confirm({ card, allowance }, meal, values, reload) {
   const request = {
     roundId: meal.roundId,
     entered: true,
-    card,
+    card: isSubsidised(allowance, meal) ? card : undefined,
     fulfilment: door ? 'delivery' : 'pickup',
     lines: linesOf(values),
   };
@@ -91,7 +98,9 @@ export function aheadForm(member, meals, reload) {
   }
   const meal =
     meals.find(({ roundId }) => roundId === form.roundId) ??
-    meals.find(({ roundId }) => !allowance.orders?.some(order => order.roundId === roundId)) ??
+    meals.find(
+      each => isSubsidised(allowance, each) && !allowance.orders?.some(order => order.roundId === each.roundId),
+    ) ??
     meals[0];
   if (!meal) return nothing;
   const skus = meal.skus.filter(sku => allowance.goods.some(good => good.sku === sku));

@@ -45,11 +45,8 @@ const facts = ({ start, lines, fulfilment, place }) =>
     ></span
   >`;
 
-/**
- * @param {Order} order
- * @param {string} step
- */
-const post = ({ roundId, orderId }, step) => requestWithRetry('POST', `/v1/rounds/${roundId}/bags/${orderId}/${step}`);
+/** @param {Order} order */
+const pathOf = ({ roundId, orderId }) => `/v1/rounds/${roundId}/bags/${orderId}`;
 
 /**
  * @param {Member} member
@@ -61,7 +58,8 @@ export const todaysPart = (member, close) =>
     const done = order.due
       ? texts.done(member.allowance.memberName, formatMoney(order.due))
       : texts.handedOver(member.allowance.memberName);
-    const handOver = () => runAction('meal', () => post(order, 'hand-over').then(close), done);
+    const handOver = () =>
+      runAction('meal', () => requestWithRetry('POST', `${pathOf(order)}/hand-over`).then(close), done);
     return html`<section class="card">
       <h3>${texts.orderedForToday}</h3>
       <p>${facts(order)}</p>
@@ -87,7 +85,7 @@ const askToCancel = (member, order) =>
     text: () => html`<p>${facts(order)}</p>`,
     button: texts.cancel,
     isDestructive: true,
-    run: () => post(order, 'cancel').then(() => reload(member)),
+    run: () => requestWithRetry('POST', `${pathOf(order)}/cancel`).then(() => reload(member)),
   });
 
 /** @type {Member | undefined} */

@@ -4,11 +4,11 @@
 /** @typedef {{weekday?: number, dates: string[]}} Day 0 is Monday. `dates` has each `MM-DD` that the text can mean */
 
 const WEEKDAYS = [
-  ['一1', 'mon(?:day)?|seg(?:unda)?|2\\.?a'],
-  ['二2', 'tue(?:s|sday)?|ter(?:ca)?|3\\.?a'],
-  ['三3', 'wed(?:s|nesday)?|qua(?:rta)?|4\\.?a'],
-  ['四4', 'thu(?:r|rs|rsday)?|qui(?:nta)?|5\\.?a'],
-  ['五5', 'fri(?:day)?|sex(?:ta)?|6\\.?a'],
+  ['一1', 'mon(?:day)?|seg(?:unda)?|2\\.?[ao]'],
+  ['二2', 'tue(?:s|sday)?|ter(?:ca)?|3\\.?[ao]'],
+  ['三3', 'wed(?:s|nesday)?|qua(?:rta)?|4\\.?[ao]'],
+  ['四4', 'thu(?:r|rs|rsday)?|qui(?:nta)?|5\\.?[ao]'],
+  ['五5', 'fri(?:day)?|sex(?:ta)?|6\\.?[ao]'],
   ['六6', 'sat(?:urday)?|sab(?:ado)?'],
   ['日天七7', 'sun(?:day)?|dom(?:ingo)?'],
 ].map(([chinese, latin]) => new RegExp(`(?:星期|周|週|礼拜) ?[${chinese}](?!\\d)|\\b(?:${latin})(?:[- ]feira)?\\b`));
@@ -34,13 +34,19 @@ const DATES = [
   ],
 ];
 
-/** @type {[Meal, RegExp][]} */
-const MEALS = [
-  ['breakfast', /^(?:早\s*[餐饭点]|breakfast\b|pequeno[- ]almo[cç]o)/i],
-  ['lunch', /^(?:[午中]\s*[餐饭]|lunch\b|almo[cç]o)/i],
-  ['dinner', /^(?:晚\s*[餐饭]|dinner\b|supper\b|jantar\b)/i],
-  ['snack', /^(?:下午茶|[夜宵]{2}|加餐|午点|snacks?\b|lanche\b)/i],
-];
+/** A name is a heading only if no dish's name goes on from it, as in 午餐肉 or "Dinner roll". */
+const MEALS = /** @type {[Meal, string, string][]} */ ([
+  ['breakfast', '早\\s*[餐饭点]', 'breakfast|pequeno[- ]almo[cç]o|caf[eé] da manh[aã]'],
+  ['lunch', '[午中]\\s*[餐饭]|中午', 'lunch|almo[cç]o'],
+  ['dinner', '晚\\s*[餐饭上]', 'dinner|supper|jantar?'],
+  ['snack', '下午茶|夜宵|宵夜|加餐|午点', 'snacks?|tea|lanche|merenda|ceia'],
+]).map(([meal, chinese, latin]) => ({
+  meal,
+  pattern: new RegExp(
+    `^(?:(?:${chinese})(?:\\s*(?:${latin}))?(?=$|\\P{sc=Han}|[菜食套])|(?:${latin})(?=\\s*(?:$|[^\\p{L}\\s]|menu|ementa)))`,
+    'iu',
+  ),
+}));
 
 /** What a heading may have besides the name of its meal, such as its times. */
 const AROUND_A_MEAL = /^(?:菜单|菜谱|食谱|menu|ementa|[\s:：—-]|[(（][^)）]*[)）]|\d\d?[:：]\d\d)*/i;
@@ -63,8 +69,9 @@ export function dayIn(text) {
   rest = rest.replace(date, '');
   const weekday = WEEKDAYS.findIndex(each => each.test(rest));
   // Beside a weekday, a number is the day of the month.
-  if (weekday >= 0) rest = rest.replace(WEEKDAYS[weekday] ?? '', '').replace(/\d\d?(?:st|nd|rd|th|日|号)?/, '');
-  if (/[\p{L}\p{N}]/u.test(rest) || (weekday < 0 && !dates.length)) return undefined;
+  if (weekday >= 0)
+    rest = rest.replace(new RegExp(WEEKDAYS[weekday] ?? '', 'g'), '').replace(/\d\d?(?:st|nd|rd|th|日|号)?/, '');
+  if (/[\p{L}\p{N}]/u.test(rest.replace(/\([^)]*\)\s*$/, '')) || (weekday < 0 && !dates.length)) return undefined;
   return weekday < 0 ? { dates } : { weekday, dates };
 }
 
@@ -74,6 +81,6 @@ export function dayIn(text) {
  * @returns {{meal?: Meal, rest: string}}
  */
 export function mealIn(text) {
-  const [meal, pattern] = MEALS.find(([, each]) => each.test(text)) ?? [];
+  const { meal, pattern } = MEALS.find(each => each.pattern.test(text)) ?? {};
   return pattern ? { meal, rest: text.replace(pattern, '').replace(AROUND_A_MEAL, '') } : { rest: text };
 }

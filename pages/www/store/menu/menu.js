@@ -5,7 +5,7 @@ import { addDays, formatClock, formatDate, formatDay, localDate } from '../../sh
 import { inLanguage, nameOf } from '../../shared/names.js';
 import { startPolling } from '../../shared/polling.js';
 import { html, icon, nothing, repeat, showToast } from '../../shared/render.js';
-import { stateText } from '../../shared/rounds/round.js';
+import { stateText, titleOf } from '../../shared/rounds/round.js';
 import { qrCode, shortLink } from '../../shared/short-link/link.js';
 import { loadingNote } from '../../shared/statement/parts.js';
 import { loadStyles } from '../../shared/styles.js';
@@ -40,7 +40,7 @@ const mealLink = meal =>
 function cellPart(week, cell) {
   const { plan, meals, obstacle, menu, portions } = cell;
   if (!cell.isEditable)
-    return html`<p><b>${plan.title}</b></p>
+    return html`<p><b>${titleOf(plan)}</b></p>
       ${
         meals.length
           ? html`<p class="dishes">${menu}</p>
@@ -57,7 +57,7 @@ function cellPart(week, cell) {
         : '';
   return html`<label class="field"
       ><span
-        ><span class="sr">${formatDay(cell.day)} </span>${plan.title}
+        ><span class="sr">${formatDay(cell.day)} </span>${titleOf(plan)}
         ${state ? html`<span class="chip ${state === texts.published ? '' : 'hot'}">${state}</span>` : nothing}</span
       ><textarea
         rows=${Math.min(10, Math.max(3, menu.split('\n').length))}

@@ -50,12 +50,19 @@ function isSentence(cell) {
  */
 function gridOf(pasted) {
   const text = pasted.replace(/\r\n?/g, '\n');
-  if (text.includes('\t')) return split(text, '\t');
+  if (text.includes('\t')) {
+    const [top = [], ...rest] = split(text, '\t');
+    // A text loses its leading tab when it is trimmed, and with it the empty corner.
+    return [
+      top.length + 1 === rest[0]?.length && dayIn(top[0] ?? '') && !dayIn(rest[0][0] ?? '') ? ['', ...top] : top,
+      ...rest,
+    ];
+  }
   const csv = [',', ';']
     .map(separator => split(text, separator))
     .find(rows => rows.every(row => row.length > 1 && row.length === rows[0]?.length && !isSentence(row[0] ?? '')));
   if (csv) return csv;
-  const lines = split(text, '\t').map(([line = '']) => line);
+  const lines = split(text, '\t').flatMap(([line = '']) => line.split(/[;；]\s*(?=[\p{L}]+[:：])/u));
   const rows = lines.map(rowOf);
   if (rows.filter(([day]) => day).length < 2) return lines.map(line => [line]);
   // What comes before the first day is a title, which may name the meal.
@@ -87,12 +94,19 @@ const dateOf = ({ dates }, week) => week.find(day => dates.includes(day.slice(5)
  * @param {string[]} row
  * @param {string[]} week
  */
-const daysIn = (row, week) => new Set(row.filter(cell => labelOf(cell, week))).size;
+function daysIn(row, week) {
+  const labels = row.flatMap(cell => labelOf(cell, week) ?? []);
+  // A date and its weekday may have a cell each.
+  return Math.max(
+    new Set(labels.flatMap(({ weekday }) => weekday ?? [])).size,
+    new Set(labels.flatMap(({ dates }) => dates[0] ?? [])).size,
+  );
+}
 
 /** @param {string} cell */
 function headingIn(cell) {
   const { meal, rest } = mealIn(cell);
-  return rest ? undefined : meal;
+  return rest || /^tea$/i.test(cell) ? undefined : meal;
 }
 
 /**
@@ -111,12 +125,15 @@ function headerOf(row, week, above) {
     meal = headingIn(cell) ?? meal;
     if (cell && cell !== found?.heading) {
       const { weekday, dates = [] } = above[at]?.label ?? {};
-      found = label && {
-        heading: cell,
-        meal,
-        text: '',
-        label: { weekday, ...label, dates: [...dates, ...label.dates] },
-      };
+      // The texts under an unknown heading are kept for the clerk to place.
+      if (!label) found = found && { heading: cell, meal, text: '', label: { dates: [] } };
+      else
+        found = {
+          heading: cell,
+          meal,
+          text: '',
+          label: { weekday, ...label, dates: [...dates, ...label.dates] },
+        };
     }
     return found;
   });
@@ -160,6 +177,11 @@ function readAcross(grid, week) {
     if (isHeader) {
       if (row.slice(first).some(headingIn)) rowMeal = undefined;
       course = '';
+      continue;
+    }
+    // In a calendar, each week begins with the numbers of its days.
+    if (row.filter(Boolean).length > 1 && row.every(cell => /^\d{0,2}$/.test(cell))) {
+      header = header.map(day => day && { ...day });
       continue;
     }
     if (row.slice(first).some(headingIn)) {

@@ -5,6 +5,8 @@ import { formField, openFormDialog } from '../../shared/forms.js';
 import { commonTexts, formatClock, formatMoney } from '../../shared/i18n.js';
 import { nameOf } from '../../shared/names.js';
 import { html, icon, live, nothing, repeat } from '../../shared/render.js';
+import { titleOf } from '../../shared/rounds/round.js';
+import { secondNameFields } from '../../shared/second-name/field.js';
 import { itemName } from '../goods/search.js';
 import { pointList } from '../points/list.js';
 import { sellingPrice } from '../special/price.js';
@@ -105,16 +107,16 @@ function planForm(week, plan) {
   const time = (/** @type {'from' | 'until' | 'cutOff'} */ name) =>
     formField({ name, label: texts[name], kind: 'time', value: plan[name] });
   const onChange = (/** @type {Input} */ { target: { name, value } }) =>
-    name && value.trim() && edit({ [name]: value.trim() });
+    name && (value.trim() || name === 'secondTitle') && edit({ [name]: value.trim() });
   return html`<details
     class="card"
     ?open=${!plan.skus.length || week.cells.every(cell => !cell.meals.length && !cell.lastWeek)}
   >
     <summary>
-      ${plan.title} · ${formatClock(plan.from)}–${formatClock(plan.until)} · ${texts.setCount(plan.skus.length)}
+      ${titleOf(plan)} · ${formatClock(plan.from)}–${formatClock(plan.until)} · ${texts.setCount(plan.skus.length)}
     </summary>
     <div class="stack" @change=${onChange}>
-      ${isPublished ? html`<p class="soft">${texts.onlyNewDays}</p>` : formField({ name: 'title', label: texts.title, value: plan.title, max: 80 })}
+      ${isPublished ? html`<p class="soft">${texts.onlyNewDays}</p>` : [{ name: 'title', label: texts.title, value: plan.title, max: 80 }, ...secondNameFields('secondTitle', 80, plan.secondTitle)].map(formField)}
       <div class="pair">${time('from')}${time('until')}${time('cutOff')}</div>
       <p class="soft">${texts.cutOffHint}</p>
       <fieldset>

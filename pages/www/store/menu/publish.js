@@ -30,8 +30,8 @@ async function send(cell) {
   for (const { roundId, skus, state } of meals)
     if (state !== 'cancelled')
       await requestWithRetry('PUT', `/v1/rounds/${roundId}/menu`, {
-        menu: edit.menu?.trim(),
-        portions: edit.portions && portionsIn(skus),
+        ...('menu' in edit && { menu }),
+        ...(edit.portions && { portions: portionsIn(skus) }),
       });
   for (const pickupPointId of cell.obstacle ? [] : [undefined, ...plan.pointIds]) {
     if (meals.some(meal => meal.pickupPointId === pickupPointId)) continue;
@@ -39,6 +39,7 @@ async function send(cell) {
       storeId: storeState.id,
       kind: 'meal',
       title: plan.title,
+      secondTitle: plan.secondTitle || undefined,
       menu,
       skus: cell.skus,
       portions: portionsIn(cell.skus),

@@ -14,7 +14,7 @@ import { texts } from './texts.js';
 /** @typedef {Record<string, string>} Portions the limit by SKU; empty for none */
 /**
  * @typedef {{
- *   id: string, title: string, from: string, until: string, cutOff: string, skus: string[], portions: Portions,
+ *   id: string, title: string, secondTitle?: string, from: string, until: string, cutOff: string, skus: string[], portions: Portions,
  *   pointIds: string[], fewestAtPoint: string,
  * }} Plan what a meal, such as lunch, has on every day
  * @typedef {{menu?: string, portions?: Portions}} Edit
@@ -70,6 +70,7 @@ const plansOf = meals =>
       return {
         id: meal.title,
         title: meal.title,
+        secondTitle: meal.secondTitle,
         from: localTime(meal.window.start),
         until: localTime(meal.window.end),
         cutOff: localTime(meal.closesAt),

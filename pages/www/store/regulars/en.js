@@ -52,6 +52,8 @@ export default {
   reasons: {
     member_removed: 'The office has removed this member. Choose the full price, or remove the standing order.',
     price_unknown: 'The address is outside the delivery area, or a set is not on sale.',
+    programme_not_running:
+      'The programme does not run on that day. For that weekday, add a standing order without the card.',
     subsidy_used: 'The member has no subsidy left on that day, so nothing was ordered.',
   },
   unfilled: days => `The order for ${days} could not be filled. Tell the regular.`,

@@ -1,19 +1,19 @@
 /// The form that adds or changes a standing order.
-import { now, requestWithRetry } from '../../shared/api.js';
+import { requestJson, requestWithRetry } from '../../shared/api.js';
 import { chooser, formField, formValuesOf, isRunning, runAction } from '../../shared/forms.js';
 import { DAYS } from '../../shared/hours.js';
-import { UserError, commonTexts, errorMessage, localDate } from '../../shared/i18n.js';
+import { UserError, commonTexts, errorMessage } from '../../shared/i18n.js';
+import { pageOf } from '../../shared/lists.js';
 import { nameOf } from '../../shared/names.js';
+import { polled } from '../../shared/polling.js';
 import { html, icon, nothing, redraw, repeat } from '../../shared/render.js';
 import { canJoin } from '../../shared/rounds/round.js';
-import { saveChange } from '../../shared/save-change.js';
 import { loadingNote } from '../../shared/statement/parts.js';
-import { mealsAround, mondayOf } from '../menu/week.js';
 import { pointList } from '../points/list.js';
 import { storeState } from '../store-state.js';
 import { texts as storeTexts } from '../texts.js';
+import { changeRegular, placeAgain } from './change.js';
 import { deliveryOf, deliveryPart, linesOf, position, setFields } from './fields.js';
-import { placeOrders, regularList } from './list.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./list.js').Regular} Regular */
@@ -24,25 +24,11 @@ addEventListener('hashchange', () => {
   if (form?.hash !== location.hash) form = null;
 });
 
-/**
- * Changes a standing order, and places the orders that it then needs.
- * @param {Regular} seen
- * @param {Partial<Regular>} change
- * @param {string | null} [card] null removes the member
- */
-export async function changeRegular(seen, change, card) {
-  const path = `/v1/standing-orders/${seen.standingOrderId}`;
-  await saveChange(path, seen, change, (latest, merged, match) => {
-    const { name, meal, weekdays, lines, pickupPointId, delivery, pause } = { ...latest, ...merged };
-    return requestWithRetry(
-      'PUT',
-      path,
-      { name, meal, weekdays, lines, pickupPointId, delivery, pause, card },
-      { match },
-    );
-  });
-  await placeAgain();
-}
+/** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').Round[]>} */
+const latestMeals = polled(
+  async () => (await requestJson('GET', pageOf(`/v1/rounds?kind=meal&storeId=${storeState.id}`, 50))).items,
+  10,
+);
 
 /**
  * Refuses an address that the store does not serve, while the clerk can still correct it.
@@ -69,11 +55,6 @@ async function checkReach({ point }, lines, meals) {
     }));
   if (quote?.reason === 'out_of_reach') throw new UserError(storeTexts.counter.reasons.out_of_reach);
 }
-
-const placeAgain = () =>
-  regularList()
-    .reload()
-    .then(() => runAction('regulars', placeOrders));
 
 /**
  * @param {NonNullable<typeof form>} current
@@ -161,10 +142,9 @@ export function formPart(regular) {
     place: regular?.delivery ? 'delivery' : (regular?.pickupPointId ?? 'store'),
     error: '',
   });
-  const sources = [localDate(now()), localDate(now() + 7 * 86_400_000)].map(day => mealsAround(mondayOf(day)));
-  const loading = sources.find(source => !source.value);
-  if (loading) return loadingNote(loading);
-  const meals = sources.flatMap(source => source.value ?? []);
+  const source = latestMeals();
+  const meals = source.value;
+  if (!meals) return loadingNote(source);
   if (!meals.length && !regular)
     return html`<a class="note" href="#/menu"><span>${texts.menuFirst}</span>${icon('go')}</a>`;
   const submit = (/** @type {SubmitEvent} */ event) => {

@@ -1,9 +1,7 @@
 /// The store's standing orders, and placing the orders that their meals lack.
 import { errorMessages, requestWithRetry } from '../../shared/api.js';
-import { lazyView } from '../../shared/lazy.js';
 import { fetchAll } from '../../shared/lists.js';
 import { polled } from '../../shared/polling.js';
-import { nothing } from '../../shared/render.js';
 import { storeState } from '../store-state.js';
 
 /** @typedef {import('../../types.js').StandingOrder} Regular */
@@ -35,11 +33,3 @@ export async function placeOrders() {
     await regularList().reload();
   }
 }
-
-const notes = lazyView(
-  () => import('./notes.js'),
-  () => /** @type {unknown} */ (nothing),
-);
-
-/** Only a store with regulars loads the board's notes. */
-export const boardNotes = () => (regularList().value?.length ? notes(module => module.boardNotes()) : nothing);

@@ -3,6 +3,7 @@ import { now, requestWithRetry } from '../../shared/api.js';
 import { dialogView, openFormDialog } from '../../shared/forms.js';
 import { DAYS } from '../../shared/hours.js';
 import { commonTexts, formatDay, localDate } from '../../shared/i18n.js';
+import { lazyView } from '../../shared/lazy.js';
 import { nameOf } from '../../shared/names.js';
 import { formatPhone } from '../../shared/phone.js';
 import { html, icon, live, nothing, redraw, repeat } from '../../shared/render.js';
@@ -10,13 +11,17 @@ import { loadingNote } from '../../shared/statement/parts.js';
 import { itemName } from '../goods/search.js';
 import { byName, pointList } from '../points/list.js';
 import { ensureItemsLoaded, itemOf } from '../store-state.js';
-import { changeRegular, formPart } from './form.js';
+import { changeRegular } from './change.js';
 import { regularList } from './list.js';
 import { missingNote, notReceived } from './notes.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('./list.js').Regular} Regular */
 
+const form = lazyView(
+  () => import('./form.js'),
+  () => /** @type {unknown} */ (html`<p class="ghost"></p>`),
+);
 let search = '';
 
 /** @param {{start: string}} meal */
@@ -33,15 +38,19 @@ const askToSkip = regular =>
     text: () => html`<p class="soft">${texts.skipMeans}</p>`,
     fields: [
       {
-        name: 'bag',
+        name: 'orderId',
         label: texts.day,
         kind: 'choice',
-        options: comingOf(regular).map(meal => [`${meal.roundId}/bags/${meal.orderId}`, dayOf(meal)]),
+        options: comingOf(regular).map(meal => [meal.orderId ?? '', dayOf(meal)]),
       },
     ],
     button: texts.skip,
     isDestructive: true,
-    run: ({ bag }) => requestWithRetry('POST', `/v1/rounds/${bag}/cancel`).then(regularList().reload),
+    async run({ orderId }) {
+      const roundId = regular.meals.find(meal => meal.orderId === orderId)?.roundId;
+      await requestWithRetry('POST', `/v1/rounds/${roundId}/bags/${orderId}/cancel`);
+      await regularList().reload();
+    },
   });
 
 /** @param {Regular} regular */
@@ -148,9 +157,11 @@ export function regularsPage(...[id = '']) {
   const source = regularList();
   const regular = source.value?.find(each => each.standingOrderId === id);
   const content = regular
-    ? html`${formPart(regular)}<button class="plain" @click=${() => askToRemove(regular)}>${texts.remove}</button>`
+    ? html`${form(module => module.formPart(regular))}<button class="plain" @click=${() => askToRemove(regular)}>
+          ${texts.remove}
+        </button>`
     : id === 'new'
-      ? formPart()
+      ? form(module => module.formPart())
       : source.value
         ? listPart(source.value)
         : nothing;

@@ -25,15 +25,17 @@ export const programmeName = allowance => inLanguage(allowance?.name, allowance?
  * Describes the remaining subsidy and when it renews.
  * @param {Allowance} allowance
  */
-export const summary = ({ subsidy, subsidyLeft, periodStart, renewsOn }) =>
-  [
-    subsidy.amount ? texts.left(formatMoney(subsidyLeft), formatMoney(subsidy)) : texts.limited,
-    periodStart > (scope.day ?? localDate(now()))
-      ? texts.startsOn(formatDay(periodStart))
-      : renewsOn && texts.moreOn(formatDay(renewsOn)),
-  ]
-    .filter(Boolean)
-    .join(' · ');
+export const summary = ({ subsidy, subsidyLeft, periodStart, renewsOn, weekdays }) =>
+  !scope.day && !basket.window && !appliesOn({ weekdays }, localDate(now()))
+    ? texts.notToday
+    : [
+        subsidy.amount ? texts.left(formatMoney(subsidyLeft), formatMoney(subsidy)) : texts.limited,
+        periodStart > (scope.day ?? localDate(now()))
+          ? texts.startsOn(formatDay(periodStart))
+          : renewsOn && texts.moreOn(formatDay(renewsOn)),
+      ]
+        .filter(Boolean)
+        .join(' · ');
 
 /**
  * The name under which the resident's choice of store is kept.

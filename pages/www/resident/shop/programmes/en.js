@@ -28,4 +28,5 @@ export default {
   lessSubsidy: 'Items less subsidy',
   notOnThisDay: name => `“${name}” has no subsidy on this day of the week, so the full price applies.`,
   toMenu: 'See the week’s menu and order',
+  notToday: 'No subsidy on this day of the week',
 };

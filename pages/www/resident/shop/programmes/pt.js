@@ -29,4 +29,5 @@ export default {
   lessSubsidy: 'Artigos menos subsídio',
   notOnThisDay: name => `«${name}» não tem subsídio neste dia da semana, por isso aplica-se o preço inteiro.`,
   toMenu: 'Ver a ementa da semana e encomendar',
+  notToday: 'Sem subsídio neste dia da semana',
 };

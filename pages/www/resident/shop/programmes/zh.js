@@ -27,4 +27,5 @@ export default {
   lessSubsidy: '商品减补贴',
   notOnThisDay: (/** @type {string} */ name) => `“${name}”当天不提供补贴，需按原价付款。`,
   toMenu: '查看一周菜单并订餐',
+  notToday: '今天不提供补贴',
 };

@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -65,7 +66,10 @@ class MealsIT extends ProgrammeJourney {
         assertThat(api.as(store)
                         .put(
                                 "/v1/rounds/" + openRound(newMeal(day)),
-                                Map.of("window", newMeal(day.plusDays(1)).get("window")))
+                                Map.of(
+                                        "window",
+                                        Objects.requireNonNull(
+                                                newMeal(day.plusDays(1)).get("window"))))
                         .code())
                 .isEqualTo("meal_day_fixed");
     }
@@ -281,6 +285,19 @@ class MealsIT extends ProgrammeJourney {
 
         expect(204, api.as(store).delete(path));
         published.await("order.cancelled.v1", first);
+    }
+
+    @Test
+    void cancelsTheComingMealsOfARemovedMember() {
+        standingOrder(with(regular("Wang"), "card", card));
+        UUID meal = openRound(withPortions(newMeal(day), 3));
+        place(meal);
+        assertThat(portionsLeft(meal)).isEqualTo(2);
+
+        asPlatform().delete(members(programmeId) + "/" + residentId);
+
+        assertThat(portionsLeft(meal)).isEqualTo(3);
+        assertThat(place(meal).text("/refusals/0/code")).isEqualTo("member_removed");
     }
 
     @Test

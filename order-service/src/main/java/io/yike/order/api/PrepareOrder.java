@@ -29,7 +29,7 @@ import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.RequestedBasket;
 import io.yike.order.refunds.UnpaidOrders;
-import io.yike.order.regulars.OwnDeliveryFees;
+import io.yike.order.regulars.wire.OwnDeliveryFees;
 import io.yike.order.rounds.RoundRequests;
 import io.yike.order.settlement.StaffOrders;
 import io.yike.order.takeback.ArrangeTakeBack;

@@ -30,16 +30,24 @@ public class EditMembers {
     private final Members members;
     private final Allowances allowances;
     private final Erasures erasures;
+    private final MemberListener listener;
     private final Ids ids;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
     EditMembers(
-            Programmes programmes, Members members, Allowances allowances, Erasures erasures, Ids ids, Clock clock) {
+            Programmes programmes,
+            Members members,
+            Allowances allowances,
+            Erasures erasures,
+            MemberListener listener,
+            Ids ids,
+            Clock clock) {
         this.programmes = programmes;
         this.members = members;
         this.allowances = allowances;
         this.erasures = erasures;
+        this.listener = listener;
         this.ids = ids;
         this.clock = clock;
     }
@@ -75,6 +83,7 @@ public class EditMembers {
 
     @Transactional
     public void remove(UUID programmeId, List<Member> removed) {
+        listener.beforeRemoval(removed.stream().map(Member::id).toList());
         programmes.lockMembers(programmeId);
         members.remove(removed, clock.instant());
     }

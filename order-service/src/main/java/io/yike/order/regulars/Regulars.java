@@ -12,6 +12,7 @@ import io.yike.order.ordering.domain.CancelReason;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.Order;
+import io.yike.order.programmes.MemberListener;
 import io.yike.order.rounds.Rounds;
 import io.yike.order.rounds.domain.JoinRefusal;
 import io.yike.order.rounds.domain.Round;
@@ -38,7 +39,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Keeps standing orders and their orders in step. A standing order is locked before any order or round.
 @Component
-public class Regulars {
+public class Regulars implements MemberListener {
 
     private final StandingOrders standingOrders;
     private final Rounds rounds;
@@ -87,8 +88,7 @@ public class Regulars {
     }
 
     /// Returns the bookings of these standing orders. Each has at most one meal a day, so that sets which are served
-    /// twice
-    /// a day are not ordered twice.
+    /// twice a day are not ordered twice.
     ///
     /// @param meals earliest first
     public List<Booking> bookings(List<StandingOrder> all, List<Round> meals) {
@@ -152,6 +152,12 @@ public class Regulars {
     public void remove(UUID id) {
         cancelOpenOrders(lock(id), _ -> true);
         standingOrders.delete(id);
+    }
+
+    /// The office pays for no further meal of a removed member. The store then sees those orders as refused.
+    @Override
+    public void beforeRemoval(List<UUID> memberIds) {
+        standingOrders.lockOfMembers(memberIds).forEach(standing -> cancelOpenOrders(standing, _ -> true));
     }
 
     /// An order that is cancelled already keeps its link, because its day was skipped.

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public record StandingOrder(
         UUID id, UUID storeId, @Nullable UUID memberId, Terms terms, Instant createdAt, long version) {
 
+    /// What the store can change.
+    ///
     /// @param meal the title of the meals that it applies to; null for any
     /// @param lines the quantities by SKU
     /// @param pickupPointId null for the meals at the store

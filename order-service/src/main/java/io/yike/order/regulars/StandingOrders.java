@@ -86,6 +86,13 @@ public class StandingOrders {
                 .optional();
     }
 
+    List<StandingOrder> lockOfMembers(List<UUID> memberIds) {
+        return jdbc.sql(SELECT + "and member_id = any(:ids) order by id for no key update")
+                .param("ids", memberIds.toArray(UUID[]::new))
+                .query(Row.to(StandingOrders::standingOrder))
+                .list();
+    }
+
     /// Lists a store's standing orders, newest first.
     public List<StandingOrder> list(UUID storeId, @Nullable Cursor after, int limit) {
         return jdbc.sql(SELECT + """

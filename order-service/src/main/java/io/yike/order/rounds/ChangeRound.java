@@ -47,6 +47,8 @@ public class ChangeRound {
         this.deadlines = deadlines;
     }
 
+    /// Opens a round.
+    ///
     /// @throws ProblemException 422 if the round's pickup point has just been retired
     public Round open(UUID id, RoundTerms terms, Instant now) {
         UUID pointId = terms.pickupPointId();

@@ -96,7 +96,8 @@ final class SheetViews {
     static String csv(RoundSheetJson sheet) {
         // A sheet without names has no column for them.
         int columns = COLUMNS.length - (sheet.getBags().stream().anyMatch(bag -> bag.getBagName() != null) ? 0 : 1);
-        StringBuilder file = new StringBuilder(Csv.header(Arrays.copyOf(COLUMNS, columns)));
+        StringBuilder file =
+                new StringBuilder(Csv.header(Arrays.stream(COLUMNS, 0, columns).toArray(String[]::new)));
         sheet.getTotals().forEach(line -> file.append(row(null, line, null, columns)));
         for (RoundBagJson bag : sheet.getBags()) {
             MoneyJson due = bag.getDue();

@@ -1,4 +1,4 @@
-package io.yike.order.regulars;
+package io.yike.order.regulars.wire;
 
 import io.yike.contracts.order.model.BasketLineJson;
 import io.yike.contracts.order.model.DestinationJson;
@@ -26,6 +26,8 @@ import io.yike.order.programmes.ProgrammeRequests;
 import io.yike.order.programmes.Programmes;
 import io.yike.order.programmes.domain.Member;
 import io.yike.order.programmes.domain.ProgrammeRefusal;
+import io.yike.order.regulars.Regulars;
+import io.yike.order.regulars.StandingOrder;
 import io.yike.order.rounds.PickupPoints;
 import io.yike.order.rounds.domain.JoinRefusal;
 import io.yike.order.rounds.domain.Round;
@@ -202,7 +204,7 @@ public class StandingOrderForms {
                         meals,
                         WireValues.time(standing.createdAt()))
                 .memberName(member == null ? null : member.details().name())
-                .memberRemoved(member == null || member.isCurrent() ? null : Boolean.TRUE)
+                .memberRemoved((member == null || member.isCurrent()) ? null : Boolean.TRUE)
                 .meal(terms.meal())
                 .pickupPointId(terms.pickupPointId())
                 .delivery(
@@ -222,7 +224,9 @@ public class StandingOrderForms {
         if (order == null) {
             return view;
         }
+        // A failed delivery can wait for an operator, so an order that is late counts too.
         boolean hasFailed = order.state() instanceof OrderState.Returned
+                || (meal.isOver(clock.instant()) && !(order.state() instanceof OrderState.Ended))
                 || (order.delivery().failedBy() != null && !(order.state() instanceof OrderState.Completed));
         return view.orderId(order.id())
                 .state(OrderStateJson.fromValue(

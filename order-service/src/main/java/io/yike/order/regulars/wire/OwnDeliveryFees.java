@@ -1,4 +1,4 @@
-package io.yike.order.regulars;
+package io.yike.order.regulars.wire;
 
 import io.yike.contracts.store.client.StoresApi;
 import io.yike.contracts.store.model.OwnDeliveryJson;
@@ -23,7 +23,10 @@ public class OwnDeliveryFees {
         this.currency = settings.currency();
     }
 
-    /// @throws ProblemException 422 unless the store always delivers itself, because the city would pay its couriers
+    /// Checks that the store may set this fee.
+    ///
+    /// @throws ProblemException 422 unless the store always delivers itself, because the city would pay its
+    couriers
     public void require(UUID storeId, Money fee, String field) {
         if (!fee.currency().equals(currency)) {
             throw Wire.refused("currency_mismatch", "The city uses another currency", field + ".currency");
