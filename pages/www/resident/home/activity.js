@@ -7,6 +7,7 @@ import { noticeRows } from '../changes/notices.js';
 import { saveStored, loadStored } from '../offline.js';
 import { hasEnded } from '../orders.js';
 import { cachedGet, loadErrorOf } from '../shared/cache.js';
+import { me } from '../shared/frame.js';
 import { canBorrow, canRecycle } from '../shared/offered.js';
 import { openBookingsPath, openOrdersPath, openPickupsPath } from '../shared/under-way.js';
 import { recentOrders, recentOrdersPath } from '../shop/catalogue.js';

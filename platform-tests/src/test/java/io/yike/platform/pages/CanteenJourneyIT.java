@@ -23,7 +23,7 @@ class CanteenJourneyIT {
             Page clerk = demo.visit("clerk?alone", 1024, "en-GB");
             publishDinners(clerk);
             changeOnlyWhatWasEdited(clerk);
-addAndPauseARegular(clerk);
+            addAndPauseARegular(clerk);
             orderLunch(demo.visit("resident?alone", 390, "en-GB"));
             enterAListTwice(demo.visit("organiser?alone", 390, "en-GB"));
             assertThat(demo.browserErrors()).isEmpty();
@@ -48,25 +48,31 @@ addAndPauseARegular(clerk);
     }
 
     private static void changeOnlyWhatWasEdited(Page clerk) {
-LocalDate tomorrow = LocalDate.now(ZoneId.of("Asia/Shanghai")).plusDays(1);
-go(clerk, "/store/#/menu/" + tomorrow);
-clerk.locator("section:has(a.button) textarea").first().fill("Dumplings");
-button(clerk, "Publish 1 meal").click();
-assertThat(clerk.locator(".menu-poster")).containsText("Dumplings");
-assertThat(Api.get(clerk, "/v1/rounds?kind=meal").path("items").valueStream().filter(meal -> meal.path("menu").asString().equals("Dumplings")).map(meal -> meal.at("/portions/0/quantity").asInt(0))).containsExactly(80);
+        LocalDate tomorrow = LocalDate.now(ZoneId.of("Asia/Shanghai")).plusDays(1);
+        go(clerk, "/store/#/menu/" + tomorrow);
+        clerk.locator("section:has(a.button) textarea").first().fill("Dumplings");
+        button(clerk, "Publish 1 meal").click();
+        assertThat(clerk.locator(".menu-poster")).containsText("Dumplings");
+        assertThat(Api.get(clerk, "/v1/rounds?kind=meal")
+                        .path("items")
+                        .valueStream()
+                        .filter(meal -> meal.path("menu").asString().equals("Dumplings"))
+                        .map(meal -> meal.at("/portions/0/quantity").asInt(0)))
+                .containsExactly(80);
 
-go(clerk, "/store/#/regulars");
-Locator member = clerk.locator("section:has(h2)", new Page.LocatorOptions().setHasText("Mrs Zhou")).last();
-member.getByText("Pause").click();
-clerk.locator("dialog button.big").click();
-member.getByText("End the pause").click();
-clerk.locator("dialog button.big").click();
-assertThat(member).containsText("Skip a day");
-member.getByText("Edit").click();
-assertThat(clerk.locator("form")).containsText("keep the subsidy of Mrs Zhou");
-}
+        go(clerk, "/store/#/regulars");
+        Locator member = clerk.locator("section:has(h2)", new Page.LocatorOptions().setHasText("Mrs Zhou"))
+                .last();
+        member.getByText("Pause").click();
+        clerk.locator("dialog button.big").click();
+        member.getByText("End the pause").click();
+        clerk.locator("dialog button.big").click();
+        assertThat(member).containsText("Skip a day");
+        member.getByText("Edit").click();
+        assertThat(clerk.locator("form")).containsText("keep the subsidy of Mrs Zhou");
+    }
 
-private static void addAndPauseARegular(Page clerk) {
+    private static void addAndPauseARegular(Page clerk) {
         go(clerk, "/store/#/regulars/new");
         clerk.getByLabel("Name").first().fill("Mr Sun");
         clerk.locator("select[name=meal]").selectOption("Dinner");

@@ -25,8 +25,7 @@ public class OwnDeliveryFees {
 
     /// Checks that the store may set this fee.
     ///
-    /// @throws ProblemException 422 unless the store always delivers itself, because the city would pay its
-    couriers
+    /// @throws ProblemException 422 unless the store always delivers itself, because the city pays couriers
     public void require(UUID storeId, Money fee, String field) {
         if (!fee.currency().equals(currency)) {
             throw Wire.refused("currency_mismatch", "The city uses another currency", field + ".currency");

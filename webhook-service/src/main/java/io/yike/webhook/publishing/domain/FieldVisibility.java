@@ -95,6 +95,7 @@ public final class FieldVisibility {
         // The group-buy round, which a store may see. The subsidy programme behind a discount is hidden from
         // stores.
         allow(EnumSet.of(WHOLE, BUYER, OFFICE, STORE), "roundId");
+        allow(EnumSet.of(WHOLE, BUYER, OFFICE, STORE), "entered meal pickupPointId");
         allow(EnumSet.of(WHOLE), "orders closedAt secondTitle");
         allow(EnumSet.of(WHOLE, BUYER, OFFICE), "programmeId");
         // What the seller pays for the delivery, and what the courier earns.
