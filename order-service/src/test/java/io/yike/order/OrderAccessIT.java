@@ -690,7 +690,12 @@ class OrderAccessIT extends CouponJourney {
         walk.on("handOverBag")
                 .as(role, () -> by(caller).post(packed.get() + "/hand-over"))
                 .on("cancelEnteredOrder")
-                .as(role, () -> by(caller).post(packed.get() + "/cancel"));
+                .as(role, () -> {
+                    UUID roundId = openRound(newRoundAt(organisedBy(resident, point())));
+                    return by(caller)
+                            .post("/v1/rounds/" + roundId + "/bags/" + acceptedOf(resident, entered(roundId, "Wang"))
+                                    + "/cancel");
+                });
     }
 
     private void organisers(AccessWalk walk, Role role, Caller caller) {

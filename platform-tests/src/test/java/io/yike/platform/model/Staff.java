@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /// What the staff of a store do.
@@ -147,6 +148,11 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
         stores.put(shop.party(), shop.path() + "/availability?cancelsAtMost=1000", change)
                 .ok();
         shop.pause = new Shop.Pause(state, district.now(), until);
+        expectClosed(
+                shop,
+                round -> state.equals("closed")
+                        && until != null
+                        && !until.isBefore(round.start().plus(1, HOURS)));
     }
 
     void reopen(Shop shop) {
@@ -163,6 +169,8 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
         LocalDate day = district.today().plusDays(1);
         district.note("closed day", shop, day.getDayOfWeek());
         shop.closedDays.putIfAbsent(day, district.now());
+        expectClosed(
+                shop, round -> LocalDate.ofInstant(round.start(), Shop.ZONE).equals(day));
         shop.profile.put("hours", Shop.hours(shop.closedDays.keySet()));
         JsonNode version = stores.get(shop.party(), shop.path()).ok().path("version");
         String path = shop.path() + "?cancelsAtMost=1000000";
@@ -216,11 +224,8 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
         if (cancels) {
             district.note("cancelled round", District.shown(round.start()));
             orders.post(district.grocer.party(), path + "/cancel", null).ok();
-            district.cancelledRounds.add(round.id());
             noteEntered("cancelled round", round);
-            district.sales.stream()
-                    .filter(sale -> sale.isOpen() && sale.text("roundId").equals(round.id()))
-                    .forEach(sale -> sale.liable.add(district.grocer.party()));
+            expectCancelled(round);
             return;
         }
         Instant start = round.start().plus(district.anyOf(List.of(2, 24)), HOURS);
@@ -237,6 +242,23 @@ record Staff(District district, ServiceApi stores, ServiceApi orders) {
                             round.fewestBuyers(),
                             round.skus(),
                             round.isAtPoint()));
+        }
+    }
+
+    private void expectCancelled(Round round) {
+        district.cancelledRounds.add(round.id());
+        district.sales.stream()
+                .filter(sale -> sale.isOpen() && sale.text("roundId").equals(round.id()))
+                .forEach(sale -> sale.liable.add(district.grocer.party()));
+    }
+
+    /// A store that closes for a whole coming window cancels its round.
+    private void expectClosed(Shop shop, Predicate<Round> isClosed) {
+        if (shop.equals(district.grocer)) {
+            currentRounds().stream()
+                    .filter(round -> round.start().isAfter(district.now()))
+                    .filter(isClosed)
+                    .forEach(this::expectCancelled);
         }
     }
 
