@@ -132,6 +132,25 @@ class OrderApiIT extends CouponJourney {
     }
 
     @Test
+    void refusesAKeyOfAPointOrARegularWhoseFirstRequestIsStillInProgress() {
+        ApiClient again = api.as(store).withHeader("Idempotency-Key", "store-key");
+        Map<String, Object> regular = Map.of(
+                "storeId",
+                STORE,
+                "name",
+                "Wang",
+                "weekdays",
+                List.of("monday"),
+                "lines",
+                List.of(Map.of("sku", "tea", "quantity", 1)));
+        Map<String, Supplier<ApiResponse>> requests = Map.of(
+                "createPickupPoint", () -> again.post("/v1/pickup-points", newPoint()),
+                "createStandingOrder", () -> again.post("/v1/standing-orders", regular));
+
+        requests.forEach((operation, request) -> expect(409, whileInProgress(store, operation, "store-key", request)));
+    }
+
+    @Test
     void refusesAKeyOfAProgrammeWhoseFirstRequestIsStillInProgress() {
         Caller operator = Tokens.operator();
         ApiClient again = api.as(operator).withHeader("Idempotency-Key", "programme-key");

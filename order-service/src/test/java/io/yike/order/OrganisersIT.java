@@ -353,6 +353,18 @@ class OrganisersIT extends RoundJourney {
     }
 
     @Test
+    void keepsAFlatNumberOutOfThePublicName() {
+        Map<String, Object> atHerDoor = with(newPoint(), "name", "梧桐小区 3 号楼 101 室");
+
+        assertThat(api.as(store).post("/v1/pickup-points", atHerDoor).code()).isEqualTo("point_name_is_an_address");
+        assertThat(api.as(store)
+                        .withHeader("If-Match", "\"2\"")
+                        .put(point, without(atHerDoor, "storeId"))
+                        .code())
+                .isEqualTo("point_name_is_an_address");
+    }
+
+    @Test
     void retiresAPointOnlyWithoutOpenRounds() {
         assertThat(api.as(store).delete(point).code()).isEqualTo("point_in_use");
 
