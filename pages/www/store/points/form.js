@@ -95,7 +95,7 @@ function submit(event) {
 
 /** @param {Point | null} point null for a new one */
 export function formPage(point) {
-  if (seen === undefined) {
+  if (seen === undefined || openedAt !== location.hash) {
     [seen, openedAt] = [point, location.hash];
     position.reset(point ? { point: point.point, address: point.name } : undefined);
   }

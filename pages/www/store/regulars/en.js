@@ -54,6 +54,7 @@ export default {
     price_unknown: 'The address is outside the delivery area, or a set is not on sale.',
     programme_not_running:
       'The programme does not run on that day. For that weekday, add a standing order without the card.',
+    item_not_in_round: 'This meal does not have one of the sets.',
     subsidy_used: 'The member has no subsidy left on that day, so nothing was ordered.',
   },
   unfilled: days => `The order for ${days} could not be filled. Tell the regular.`,

@@ -20,9 +20,10 @@ import { texts } from './texts.js';
 
 /** @type {{hash: string, seen?: Regular, place: string, error: string} | null} `place` is `store`, `delivery` or a point's id */
 let form = null;
-addEventListener('hashchange', () => {
+function closeIfLeft() {
   if (form?.hash !== location.hash) form = null;
-});
+}
+addEventListener('hashchange', closeIfLeft);
 
 /** @type {() => import('../../shared/polling.js').Polled<import('../../types.js').Round[]>} */
 const latestMeals = polled(
@@ -135,6 +136,7 @@ function fields(current, meals) {
 
 /** @param {Regular} [regular] */
 export function formPart(regular) {
+  closeIfLeft();
   if (!form) position.reset(regular?.delivery);
   const current = (form ??= {
     hash: location.hash,

@@ -57,6 +57,7 @@ export default {
     price_unknown: 'A morada está fora da área de entrega, ou um menu não está à venda.',
     programme_not_running:
       'O programa não se aplica nesse dia. Para esse dia da semana, adicione uma encomenda fixa sem o cartão.',
+    item_not_in_round: 'Esta refeição não tem um dos menus.',
     subsidy_used: 'O membro já não tem subsídio nesse dia, por isso nada foi encomendado.',
   },
   unfilled: days => `Não foi possível satisfazer a encomenda de ${days}. Avise a pessoa.`,

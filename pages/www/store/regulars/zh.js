@@ -53,6 +53,7 @@ export default {
     member_removed: '该会员已被移出名单。请改为按原价下单，或删除长期订餐。',
     price_unknown: '地址不在配送范围内，或套餐已停售。',
     programme_not_running: '该项目当天不提供补贴。这一天请另加一份不带卡号的长期订餐。',
+    item_not_in_round: '这一餐没有所订的套餐。',
     subsidy_used: '该会员当天已没有补贴，因此没有下单。',
   },
   unfilled: (/** @type {string} */ days) => `${days} 的订单未能成交，请转告本人。`,
