@@ -106,8 +106,10 @@ function poster(week) {
       <th scope="row">${formatDay(day)}</th>
       ${plans.map(
         plan =>
-          html`<td class="dishes">
-            ${served.find(cell => cell.day === day && cell.plan === plan)?.meals[0]?.menu ?? '–'}
+          html`<td>
+            <span class="dishes"
+              >${served.find(cell => cell.day === day && cell.plan === plan)?.meals[0]?.menu ?? '–'}</span
+            >
           </td>`,
       )}
     </tr>`;
