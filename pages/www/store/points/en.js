@@ -18,7 +18,7 @@ export default {
   invite: 'Invite an organiser',
   replace: 'Invite a new organiser',
   newLink: 'New invitation link',
-  sendLink: 'Send this link to the organiser only. It works once, and whoever accepts it takes over the point.',
+  sendLink: 'Send this link to the organiser only. It works once. The resident who accepts it becomes the organiser.',
   remove: 'Remove the organiser',
   removeMeans:
     'The organiser loses access at once, and their directions are removed. Open group buys go on, and you hand out their bags.',

@@ -28,7 +28,7 @@ export default {
   address: 'Address, with the flat',
   phone: 'Phone',
   note: 'Note for the delivery',
-  noteHint: 'Whoever delivers can read it.',
+  noteHint: 'The courier or your delivery staff can read it.',
   fee: 'Delivery fee',
   feeHint: 'Leave it empty for the usual fee. A store that always delivers itself can charge less.',
   skip: 'Skip a day',
