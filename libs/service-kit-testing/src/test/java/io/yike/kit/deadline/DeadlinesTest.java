@@ -245,6 +245,11 @@ class DeadlinesTest {
         try {
             await().untilAsserted(() -> assertThat(runs).hasValue(1));
 
+            await().until(() -> jdbc.sql("select unfinished_runs = 0 from deadline where kind = ?")
+                    .param(hourly.kind())
+                    .query(Boolean.class)
+                    .single());
+
             clock.advance(Duration.ofMinutes(61));
 
             await().untilAsserted(() -> assertThat(runs).hasValue(2));
