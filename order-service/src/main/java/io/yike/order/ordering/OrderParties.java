@@ -1,6 +1,7 @@
 package io.yike.order.ordering;
 
 import io.yike.order.ordering.domain.Order;
+import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.settlement.Parties;
 import java.util.UUID;
@@ -39,6 +40,13 @@ public final class OrderParties {
             return Parties.store(payee);
         }
         return order.payBy() == PaymentMethod.CREDIT ? Parties.CREDIT : Parties.PROVIDER;
+    }
+
+    /// Whether a store's own order has ended without the handover at which its customer was to pay.
+    static boolean isUnpaidToStore(Order order) {
+        return order.buyingStoreId() != null
+                && order.payBy().isAtTheDoor()
+                && !(order.state() instanceof OrderState.Completed);
     }
 
     /// Returns the account of the party that carries the order, which can be the store; null if there is none.

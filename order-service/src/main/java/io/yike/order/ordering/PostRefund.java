@@ -106,7 +106,9 @@ public class PostRefund {
 
     /// @param refund null for resaleable lines
     private void reduceDebt(Order order, @Nullable Refund refund, Reversal reversal, Instant at) {
-        String code = order.payBy().isAtTheDoor() ? Codes.PAYMENT_HELD : Codes.PAYMENT_LOST;
+        String code = order.payBy().isAtTheDoor() && !OrderParties.isUnpaidToStore(order)
+                ? Codes.PAYMENT_HELD
+                : Codes.PAYMENT_LOST;
         settleOrder
                 .refunded(order.id(), refund == null ? order.id() : refund.id(), reversal, buyer(order), code, at)
                 .ifPresent(journal -> posted(order, refund, journal));

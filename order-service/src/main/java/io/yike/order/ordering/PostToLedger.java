@@ -265,6 +265,7 @@ public class PostToLedger {
                             kind,
                             charge.total(),
                             holder,
+                            OrderParties.isUnpaidToStore(order),
                             charge.inFull(),
                             storeId,
                             acceptance == null ? charge.total() : order.owedToStore(acceptance),

@@ -63,9 +63,12 @@ public class ProgrammeUses {
         return ofMonth("""
                 select u.*, o.status, o.store_id, o.placed_at, o.ended_at, m.resident_id, m.name, m.reference,
                     m.household,
-                    coalesce((o.detail #>> '{ending,fee,amount}')::bigint,
+                    -- A store that took the order itself bears what the member was to pay at a failed handover.
+                            case when o.taken_at is not null and o.pay_by in ('cash', 'card_at_door')
+                                and o.ended_at is not null and o.status <> 'completed' then 0
+                            else coalesce((o.detail #>> '{ending,fee,amount}')::bigint,
                         coalesce((o.detail #>> '{acceptance,goodsTotal,amount}')::bigint, o.goods_total)
-                            + o.delivery_fee) as member_pays,
+                            + o.delivery_fee) end as member_pays,
                             (select coalesce(sum(r.amount), 0)::bigint from refund r
                                 where r.order_id = o.id and r.status <> 'refused') as member_refunded
                 from programme_order u

@@ -46,7 +46,7 @@ public final class Codes {
     /// The buyer's money, owed by the party that holds it.
     public static final String PAYMENT_HELD = "payment_held";
 
-    /// Owed by the buyer because the provider refused the capture.
+    /// Owed by the buyer because the provider refused the capture, or borne by a store whose own customer never paid.
     public static final String PAYMENT_LOST = "payment_lost";
 
     /// A cash refund. It is first credited to the account `refunds_due`, and then to the party that paid the

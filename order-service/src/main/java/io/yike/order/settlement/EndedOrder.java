@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param paid what the buyer is charged
 /// @param holder the party that has that money: the provider, the party that collected it, or the buyer
+/// @param isLost the holder bears a charge that it has not collected
 /// @param inFull the whole order is charged; otherwise `paid` is a cancellation fee
 /// @param storeTotal the store's price of the goods
 /// @param deliveryFee what the buyer pays for the delivery
@@ -22,6 +23,7 @@ public record EndedOrder(
         Kind kind,
         Money paid,
         String holder,
+        boolean isLost,
         boolean inFull,
         UUID storeId,
         Money storeTotal,

@@ -39,7 +39,7 @@ public final class Shares {
         String store = Parties.store(order.storeId());
 
         Shares shares = new Shares(order.paid());
-        shares.add(order.holder(), Codes.PAYMENT_HELD, -paid);
+        shares.add(order.holder(), order.isLost() ? Codes.PAYMENT_LOST : Codes.PAYMENT_HELD, -paid);
         shares.add(store, Codes.GOODS, toStore);
         shares.move(store, Parties.CITY, Codes.COMMISSION, commission);
         if (trip != null) {

@@ -131,6 +131,7 @@ class SharesTest {
                 inFull ? Kind.COMPLETION : Kind.CANCELLATION,
                 cny(goods + fee),
                 "provider",
+                false,
                 inFull,
                 ID,
                 cny(storePrice),
