@@ -59,6 +59,18 @@ class RoundClosuresIT extends RoundJourney {
         assertThat(stateOf(roundId)).isEqualTo("open");
     }
 
+    @Test
+    void cancelsAMealAtItsStartIfTheStoreIsStillClosedWithoutAnEnd() {
+        Instant noon = day.atTime(12, 0).atZone(ZONE).toInstant();
+        UUID meal = openRound(with(with(newRound(0, 5), "kind", "meal"), "window", window(noon, Duration.ofHours(1))));
+        theStoreChanges("\"state\": \"closed\"", day.plusDays(1));
+        assertThat(stateOf(meal)).isEqualTo("open");
+
+        clock.advance(Duration.between(clock.instant(), noon));
+
+        Awaitility.await().until(() -> stateOf(meal), "cancelled"::equals);
+    }
+
     private UUID openRoundOn(LocalDate date) {
         Instant noon = date.atTime(12, 0).atZone(ZONE).toInstant();
         return openRound(with(newRound(1, 5), "window", window(noon, Duration.ofHours(1))));

@@ -32,6 +32,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -459,10 +461,11 @@ class RoundsIT extends RoundJourney {
         assertThat(answer.code()).isEqualTo("round_needs_staff");
     }
 
-    @Test
-    void cancelsAPackedOrderForFreeWhenItsStoreClosesThatDay() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void cancelsAnOrderForFreeWhenItsStoreClosesThatDay(boolean isPacked) {
         UUID roundId = openRound(newRound(1, 10));
-        UUID orderId = ready(joining(roundId, TOKEN));
+        UUID orderId = isPacked ? ready(joining(roundId, TOKEN)) : placeAuthorised(joining(roundId, TOKEN));
 
         sendStoreEvent(
                 "store.routing_failed.v1",

@@ -25,7 +25,6 @@ import io.yike.order.ordering.ChooseNextStore;
 import io.yike.order.ordering.Decisions;
 import io.yike.order.ordering.LateShortages;
 import io.yike.order.ordering.Orders;
-import io.yike.order.ordering.domain.Acceptance;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.BagLoad;
 import io.yike.order.ordering.domain.CancelReason;
@@ -34,6 +33,7 @@ import io.yike.order.ordering.domain.Collecting;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Fault;
 import io.yike.order.ordering.domain.FilledLine;
+import io.yike.order.ordering.domain.NamedStore;
 import io.yike.order.ordering.domain.Offer;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
@@ -150,11 +150,11 @@ class StoreMessages {
                 StoreRoutingFailed.TYPE, StoreRoutingFailed.class, StoreRoutingFailed::orderId, event -> {
                     UUID orderId = event.data().orderId();
                     String reason = event.data().reason();
-                    // A round's orders are accepted days ahead, so their store can still close that day.
-                    Optional<Acceptance> closed = reason.equals("store_closed")
+                    // A round's orders are placed days ahead, so their store can still close that day.
+                    Optional<NamedStore> closed = reason.equals("store_closed")
                             ? orders.findLocked(orderId)
-                                    .filter(order -> order.agreement().roundId() != null)
-                                    .flatMap(order -> order.state().findAcceptance())
+                                    .map(order -> order.agreement().namedStore())
+                                    .filter(store -> store.roundId() != null)
                             : Optional.empty();
                     return Decisions.outcome(
                             closed.isPresent()
@@ -162,7 +162,7 @@ class StoreMessages {
                                             orderId,
                                             CancelReason.STORE_CLOSED,
                                             Fault.STORE,
-                                            Actor.store(closed.get().storeId()),
+                                            Actor.store(closed.get().id()),
                                             0)
                                     : changeOrder.change(
                                             orderId,

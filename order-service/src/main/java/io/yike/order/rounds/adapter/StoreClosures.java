@@ -20,6 +20,7 @@ import io.yike.kit.time.Span;
 import io.yike.order.quoting.domain.Window;
 import io.yike.order.rounds.ChangeRound;
 import io.yike.order.rounds.Rounds;
+import io.yike.order.rounds.domain.RoundTerms;
 import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -43,6 +44,7 @@ import org.springframework.context.annotation.Configuration;
 class StoreClosures {
 
     private static final String CHECK = "round-store-changed";
+    private static final String MEAL_STARTS = "meal-starts-at-closed-store";
 
     @Bean
     EventHandler<StoreListed> roundsOnStoreListed(Rounds rounds, Deadlines deadlines, Clock clock) {
@@ -55,15 +57,43 @@ class StoreClosures {
     }
 
     @Bean
-    DeadlineHandler roundsStoreHasChanged(Rounds rounds, ChangeRound changeRound, ServiceClients clients) {
+    DeadlineHandler roundsStoreHasChanged(
+            Rounds rounds, ChangeRound changeRound, Deadlines deadlines, ServiceClients clients) {
         StoresApi stores = clients.create(StoresApi.class, "store-service");
         return new RoundDeadlines.Handler(CHECK, (roundId, now) -> {
             UUID storeId = rounds.find(roundId).orElseThrow().terms().storeId();
             StoreJson store = Objects.requireNonNull(stores.getStore(storeId).getBody());
-            if (isClosedFor(store, rounds.lock(roundId).terms().window(), now)) {
+            RoundTerms terms = rounds.lock(roundId).terms();
+            if (isClosedFor(store, terms.window(), now)) {
+                changeRound.cancel(roundId, now);
+            } else if (terms.meal() != null
+                    && isClosedWithoutEnd(store)
+                    && now.isBefore(terms.window().start())) {
+                deadlines.set(MEAL_STARTS, roundId.toString(), terms.window().start());
+            }
+        });
+    }
+
+    /// A store that has closed without an end time may still reopen, so its meal is cancelled only when it should
+    /// start.
+    @Bean
+    DeadlineHandler mealStartsAtClosedStore(
+            Rounds rounds, ChangeRound changeRound, Deadlines deadlines, ServiceClients clients) {
+        StoresApi stores = clients.create(StoresApi.class, "store-service");
+        return new RoundDeadlines.Handler(MEAL_STARTS, (roundId, now) -> {
+            RoundTerms terms = rounds.find(roundId).orElseThrow().terms();
+            if (now.isBefore(terms.window().start())) {
+                deadlines.set(MEAL_STARTS, roundId.toString(), terms.window().start());
+            } else if (isClosedWithoutEnd(
+                    Objects.requireNonNull(stores.getStore(terms.storeId()).getBody()))) {
                 changeRound.cancel(roundId, now);
             }
         });
+    }
+
+    private static boolean isClosedWithoutEnd(StoreJson store) {
+        return store.getAvailability().getState() == AvailabilityStateJson.CLOSED
+                && store.getAvailability().getUntil() == null;
     }
 
     private static boolean isClosedFor(StoreJson store, Window window, Instant now) {
