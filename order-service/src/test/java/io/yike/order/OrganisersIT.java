@@ -222,6 +222,7 @@ class OrganisersIT extends RoundJourney {
         UUID second = placedBy(neighbour, bag(roundId, "Lin"));
         Stream.of(first, second).forEach(this::pack);
         handOver(organiser, first);
+        clock.advance(Duration.ofSeconds(1));
 
         Map<String, String> acceptance = Map.of("token", invitationTo(point), "name", "Zhou Min");
         assertThat(sheet(organiser).status()).isEqualTo(200);
@@ -243,6 +244,7 @@ class OrganisersIT extends RoundJourney {
                 .doesNotContain("Zhou", "share");
         assertThat(api.as(organiser).delete(point + "/organiser").status()).isEqualTo(204);
         handOver(successor, second);
+        assertThat(sheet(successor).body()).contains("Lin").doesNotContain("Wang");
         refunded(first, 1000, "item_damaged", "store");
         List<Long> hers = List.of(2500L, 1000L, 150L, 2500L, 2350L);
         List<Long> successors = List.of(2500L, 0L, 250L, 2500L, 2250L);
@@ -297,6 +299,12 @@ class OrganisersIT extends RoundJourney {
         assertThat(api.as(organiser).post(bagPath(forgotten) + "/hand-over").code())
                 .isEqualTo("order_final");
         assertThat(shares(forgotten).keySet()).noneMatch(party -> party.startsWith("resident:"));
+        assertThat(jdbc.sql(
+                                "select code from ledger_entry join ledger_journal j on j.id = journal_id where reference = ?")
+                        .param(forgotten.toString())
+                        .query(String.class)
+                        .list())
+                .containsExactlyInAnyOrder("goods", "payment_lost");
         assertThat(figures(organiser, today().minusDays(2), today()))
                 .containsExactly(List.of(2500L, 0L, 250L, 2500L, 2250L));
         placedBy(organiser, with(pickup(), "payment", Map.of("method", "cash")));

@@ -23,11 +23,13 @@ import io.yike.order.ordering.domain.OrderRefusal;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.OrderStatus;
 import io.yike.order.rounds.domain.BagHandler;
+import io.yike.order.rounds.domain.Organiser;
 import io.yike.order.rounds.domain.PackingSheet;
 import io.yike.order.rounds.domain.PickupPoint;
 import io.yike.order.rounds.domain.Round;
 import io.yike.order.wire.Wire;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,12 +164,16 @@ public class RoundBags {
         if (caller.is(Role.STORE, round.terms().storeId())) {
             return Optional.of(BagHandler.STORE);
         }
-        return Optional.ofNullable(round.terms().pickupPointId())
-                .flatMap(points::find)
-                .map(PickupPoint::organiser)
+        return findOrganiser(round)
                 .filter(organiser -> organiser.isAnyOf(Wire.partyIds(caller, Role.RESIDENT))
                         && organiser.needsBagsOf(round.terms().window(), clock.instant()))
                 .map(_ -> BagHandler.ORGANISER);
+    }
+
+    private Optional<Organiser> findOrganiser(Round round) {
+        return Optional.ofNullable(round.terms().pickupPointId())
+                .flatMap(points::find)
+                .map(PickupPoint::organiser);
     }
 
     private BagHandler handler(Round round, Caller caller) {
@@ -180,10 +186,15 @@ public class RoundBags {
         return handler(round, caller);
     }
 
-    private static Predicate<Order> visibleTo(BagHandler handler, Round round, Caller caller) {
+    /// An organiser does not see the bags that had ended before she took over.
+    private Predicate<Order> visibleTo(BagHandler handler, Round round, Caller caller) {
         return switch (handler) {
             case STORE -> order -> OrderAccess.actsAsStore(order, round.terms().storeId(), caller);
-            case ORGANISER -> order -> order.agreement().pickupPointId() != null;
+            case ORGANISER -> {
+                Instant since = findOrganiser(round).map(Organiser::since).orElse(Instant.MAX);
+                yield order -> order.agreement().pickupPointId() != null
+                        && order.state().findEndedAt().filter(since::isAfter).isEmpty();
+            }
         };
     }
 
