@@ -80,3 +80,10 @@ test('tells a meal from a dish whose name begins alike', () => {
   ]);
   assert.deepEqual(read('Monday\nDinner roll\nTuesday\nTea cake'), ['11 - Dinner roll', '12 - Tea cake']);
 });
+
+test('guesses no day from a weekday in the middle of its rows', () => {
+  const days = menu => read(menu).map(part => part.split(' ')[0]);
+
+  assert.deepEqual(days('星期|菜\n|鱼\n周一|肉\n|汤\n|鸡\n周二|虾\n|粥'), Array(7).fill('?'));
+  assert.deepEqual(days('|菜\n周一|鱼\n|肉\n周二|鸡\n|虾'), ['11', '12']);
+});

@@ -203,6 +203,24 @@ function readAcross(grid, week) {
 }
 
 /**
+ * Whether each day may stand in the middle of its block, as in a table that is copied from a PDF. Texts then come
+ * before the first day, and the last block is shorter than the others.
+ * @param {Grid} grid with the days across
+ * @param {string[]} week
+ */
+function hasCentredDays(grid, week) {
+  const header = grid.find(row => daysIn(row, week) > 1) ?? [];
+  const starts = header.flatMap((cell, at) => (labelOf(cell, week) ? [at] : []));
+  const [first = 0] = starts;
+  const sizes = starts.map((start, at) => (starts[at + 1] ?? header.length) - start);
+  return (
+    header[first - 1] === '' &&
+    grid.some(row => row[first - 1] && row[first] && !headingIn(row[first - 1] ?? '')) &&
+    (sizes.pop() ?? 0) < Math.min(...sizes)
+  );
+}
+
+/**
  * @param {string} pasted
  * @param {string[]} week its dates, from Monday
  * @param {boolean} [byColumns] how to divide a menu whose days are not found
@@ -211,7 +229,8 @@ function readAcross(grid, week) {
 export function readMenu(pasted, week, byColumns = false) {
   const grid = gridOf(pasted);
   const [across = 0, down = 0] = [grid, turned(grid)].map(rows => Math.max(0, ...rows.map(row => daysIn(row, week))));
-  const found = Math.max(across, down) > 1 ? readAcross(across >= down ? grid : turned(grid), week) : [];
+  const upright = across >= down ? grid : turned(grid);
+  const found = Math.max(across, down) > 1 && !hasCentredDays(upright, week) ? readAcross(upright, week) : [];
   if (!found.length) {
     const texts = (byColumns ? turned(grid) : grid).map(cells => cells.filter(Boolean).join('\n')).filter(Boolean);
     return { parts: texts.map(text => ({ heading: '', text })), hasDays: false, hasOtherDates: false };
