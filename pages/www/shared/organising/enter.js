@@ -2,6 +2,7 @@
 import { ApiError, newIdempotencyKey, requestWithRetry } from '../api.js';
 import { loadDraft, saveDraft } from '../draft.js';
 import { formValuesOf, isRunning, runAction } from '../forms.js';
+import { itemPicture } from '../goods.js';
 import { commonTexts, errorMessage, formatMoney } from '../i18n.js';
 import { nameOf } from '../names.js';
 import { cachedResource } from '../polling.js';
@@ -152,7 +153,7 @@ function itemRow(round, item, count) {
       row.counts[item.sku] = count + by;
     });
   return html`<li>
-    <span class="grow"
+    ${itemPicture(item)}<span class="grow"
       ><b>${nameOf(item)}</b><small>${(isWeighed ? pricePerWeight : formatMoney)(item.price)}</small></span
     >
     <span class="count"
