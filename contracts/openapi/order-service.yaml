@@ -1436,6 +1436,8 @@ paths:
       description: >-
         Allowed for the store and its chain. Send it after opening a meal, and for each open meal after saving a standing order. It places an entered order
         for each standing order that matches the meal and has none, each in its own transaction. The request is idempotent.
+      parameters:
+        - {name: resume, in: query, description: A standing order whose skipped day this meal is. It gets an order again., schema: {type: string, format: uuid}}
       responses:
         '200':
           description: What was placed, and what was refused.
@@ -6565,7 +6567,7 @@ components:
         household: {type: string, description: "The member's present household, if any."}
         pieces: {type: object, additionalProperties: {type: integer, format: int32}, description: 'By SKU: the pieces that are held for an open order, or were handed over and not refunded as missing. A substitute has its own SKU.'}
         subsidy: {$ref: '#/components/schemas/Money', description: 'Held for an open order. For an ended one, what the office pays after refunds.'}
-        memberPays: {$ref: '#/components/schemas/Money', description: "The member's share with any fee, before refunds."}
+        memberPays: {$ref: '#/components/schemas/Money', description: "The member's share with any fee, before refunds. Zero if the store took the order, and the member never came to pay."}
         memberRefunded: {$ref: '#/components/schemas/Money', description: 'The sum of the refunds to the member, including pending ones.'}
         memberPaid: {$ref: '#/components/schemas/Money', description: 'What the member pays in the end: `memberPays` less `memberRefunded`.'}
     ProgrammeUsePage:

@@ -58,4 +58,5 @@ export default {
     subsidy_used: 'The member has no subsidy left on that day, so nothing was ordered.',
   },
   unfilled: days => `The order for ${days} could not be filled. Tell the regular.`,
+  orderAgain: 'Order a skipped day',
 };

@@ -17,18 +17,27 @@ export const missingOrders = () =>
     regular.meals.filter(meal => meal.open && !meal.orderId).map(meal => ({ regular, meal })),
   );
 
+/**
+ * @param {string} roundId
+ * @param {string} [resume] a standing order that has skipped this meal
+ */
+export async function placeInMeal(roundId, resume) {
+  /** @type {{refusals: import('../../types.js').StandingOrderRefusal[]}} */
+  const result = await requestWithRetry(
+    'POST',
+    `/v1/rounds/${roundId}/standing-orders${resume ? `?resume=${resume}` : ''}`,
+  );
+  if (result.refusals.length) await errorMessages.load();
+  for (const { standingOrderId, code } of result.refusals) refusals.set(roundId + standingOrderId, code);
+}
+
 /** Goes through the days in order, so that a weekly subsidy goes to the earliest meals. */
 export async function placeOrders() {
   const meals = missingOrders()
     .map(({ meal }) => meal)
     .sort((one, other) => Date.parse(one.start) - Date.parse(other.start));
   try {
-    for (const roundId of new Set(meals.map(meal => meal.roundId))) {
-      /** @type {{refusals: import('../../types.js').StandingOrderRefusal[]}} */
-      const result = await requestWithRetry('POST', `/v1/rounds/${roundId}/standing-orders`);
-      if (result.refusals.length) await errorMessages.load();
-      for (const { standingOrderId, code } of result.refusals) refusals.set(roundId + standingOrderId, code);
-    }
+    for (const roundId of new Set(meals.map(meal => meal.roundId))) await placeInMeal(roundId);
   } finally {
     await regularList().reload();
   }

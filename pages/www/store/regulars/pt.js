@@ -61,4 +61,5 @@ export default {
     subsidy_used: 'O membro já não tem subsídio nesse dia, por isso nada foi encomendado.',
   },
   unfilled: days => `Não foi possível satisfazer a encomenda de ${days}. Avise a pessoa.`,
+  orderAgain: 'Repor um dia',
 };

@@ -12,7 +12,7 @@ import { itemName } from '../goods/search.js';
 import { byName, pointList } from '../points/list.js';
 import { ensureItemsLoaded, itemOf } from '../store-state.js';
 import { changeRegular } from './change.js';
-import { regularList } from './list.js';
+import { placeInMeal, regularList } from './list.js';
 import { missingNote, notReceived } from './notes.js';
 import { texts } from './texts.js';
 
@@ -54,6 +54,25 @@ const askToSkip = regular =>
   });
 
 /** @param {Regular} regular */
+const skippedOf = ({ meals }) => meals.filter(meal => meal.open && meal.state === 'cancelled');
+
+/** @param {Regular} regular */
+const askToOrderAgain = regular =>
+  openFormDialog({
+    title: commonTexts.inField(regular.name, texts.orderAgain),
+    fields: [
+      {
+        name: 'roundId',
+        label: texts.day,
+        kind: 'choice',
+        options: skippedOf(regular).map(meal => [meal.roundId, dayOf(meal)]),
+      },
+    ],
+    button: texts.orderAgain,
+    run: ({ roundId = '' }) => placeInMeal(roundId, regular.standingOrderId).finally(regularList().reload),
+  });
+
+/** @param {Regular} regular */
 const askToPause = regular =>
   openFormDialog({
     title: commonTexts.inField(regular.name, texts.pause),
@@ -92,7 +111,7 @@ const askToRemove = ({ standingOrderId, name }) =>
 function card(regular) {
   const { name, delivery, pickupPointId, lines, weekdays, meals } = regular;
   const missed = notReceived(regular);
-  const skipped = meals.filter(meal => meal.open && meal.state === 'cancelled');
+  const skipped = skippedOf(regular);
   const unfilled = meals.filter(meal => meal.state === 'unfulfilled');
   const pause = (regular.pause?.until ?? '9') >= localDate(now()) ? regular.pause : undefined;
   const point = pickupPointId && pointList().value?.find(each => each.pickupPointId === pickupPointId);
@@ -114,6 +133,7 @@ function card(regular) {
     <div class="row wrap">
       ${delivery && missed.length ? html`<a class="button go" href="tel:${delivery.phone}">${icon('call')}${formatPhone(delivery.phone)}</a>` : nothing}
       ${comingOf(regular).length ? html`<button @click=${() => askToSkip(regular)}>${texts.skip}</button>` : nothing}
+      ${skipped.length ? html`<button @click=${() => askToOrderAgain(regular)}>${texts.orderAgain}</button>` : nothing}
       <button @click=${() => (pause ? askToResume : askToPause)(regular)}>${pause ? texts.resume : texts.pause}</button>
       <a class="button plain" href="#/regulars/${regular.standingOrderId}">${texts.edit}</a>
     </div>

@@ -57,4 +57,5 @@ export default {
     subsidy_used: '该会员当天已没有补贴，因此没有下单。',
   },
   unfilled: (/** @type {string} */ days) => `${days} 的订单未能成交，请转告本人。`,
+  orderAgain: '撤销停餐',
 };

@@ -11,6 +11,7 @@ import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.Tokens;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -190,6 +191,22 @@ class MealsIT extends ProgrammeJourney {
     }
 
     @Test
+    void reportsAnUncollectedMealAsUnpaidButUsesItsSubsidy() {
+        UUID orderId =
+                packed(api.as(store), byClerk(openRound(newMeal(day))), List.of(line(1, "tea", 1, "as_ordered", 650)));
+
+        clock.advance(
+                Duration.between(clock.instant(), day.atTime(20, 0).atZone(ZONE).toInstant()));
+        published.await("order.returned.v1", orderId);
+
+        JsonNode use = asPlatform()
+                .get("/v1/programmes/" + programmeId + "/uses?month=" + YearMonth.from(day))
+                .json()
+                .at("/items/0");
+        assertThat(List.of(fen(use, "subsidy"), fen(use, "memberPaid"))).containsExactly(500L, 0L);
+    }
+
+    @Test
     void letsNoOrganiserUseACard() {
         Caller organiser = Tokens.caller(Role.RESIDENT, "resident:" + UUID.randomUUID());
         UUID meal = openRound(with(
@@ -199,7 +216,7 @@ class MealsIT extends ProgrammeJourney {
     }
 
     @Test
-    void placesEachStandingOrderOnceAndKeepsASkippedDay() {
+    void placesEachStandingOrderOnceAndKeepsASkippedDayUntilItIsResumed() {
         String path = standingOrder(with(regular("Wang"), "card", card));
         standingOrder(with(
                 regular("Only tomorrow"),
@@ -226,6 +243,13 @@ class MealsIT extends ProgrammeJourney {
         assertThat(statesOf(path)).containsExactly("cancelled", "placed");
         assertThat(api.as(store).get("/v1/orders/" + orderOf(path, 1)).text("/total/amount"))
                 .isEqualTo("800");
+
+        String resume = "/v1/rounds/" + lunch + "/standing-orders?resume="
+                + api.as(store).get(path).text("/standingOrderId");
+        assertThat(Stream.of(resume, resume)
+                        .map(again -> api.as(store).post(again).text("/placed")))
+                .containsExactly("1", "0");
+        assertThat(statesOf(path)).containsExactly("placed", "placed");
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -62,13 +63,16 @@ class MealOrdersController implements MealOrdersApi {
     }
 
     @Override
-    public ResponseEntity<StandingOrdersPlacedJson> placeStandingOrders(UUID roundId) {
+    public ResponseEntity<StandingOrdersPlacedJson> placeStandingOrders(UUID roundId, @Nullable UUID resume) {
         currentCaller.get().require(Role.STORE, Role.CHAIN);
         Caller caller = chainStores.expand(currentCaller.get());
         UUID storeId = rounds.find(roundId)
                 .map(round -> round.terms().storeId())
                 .filter(id -> caller.is(Role.STORE, id))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
+        if (resume != null) {
+            regulars.resume(resume, roundId);
+        }
         List<Round> meals = regulars.mealsOf(storeId);
         int placed = 0;
         List<StandingOrderRefusalJson> refusals = new ArrayList<>();

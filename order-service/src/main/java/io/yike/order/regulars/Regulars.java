@@ -154,6 +154,13 @@ public class Regulars implements MemberListener {
         standingOrders.delete(id);
     }
 
+    /// Makes a skipped meal missing again, unless it has closed.
+    public void resume(UUID id, UUID roundId) {
+        if (rounds.find(roundId).orElseThrow().joinRefusal(clock.instant()) != JoinRefusal.ROUND_CLOSED) {
+            standingOrders.unlinkCancelled(id, roundId);
+        }
+    }
+
     /// The office pays for no further meal of a removed member. The store then sees those orders as refused.
     @Override
     public void beforeRemoval(List<UUID> memberIds) {

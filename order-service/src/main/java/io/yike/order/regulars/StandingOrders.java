@@ -127,6 +127,13 @@ public class StandingOrders {
                 .update();
     }
 
+    void unlinkCancelled(UUID id, UUID roundId) {
+        jdbc.sql("""
+                delete from standing_order_meal m using orders o
+                where m.standing_order_id = :id and m.round_id = :roundId and o.id = m.order_id and o.state = 'cancelled'
+                """).param("id", id).param("roundId", roundId).update();
+    }
+
     /// Returns the orders that these standing orders have in these meals. One that the store could not supply does not
     /// count, so that it is placed again.
     List<Link> links(List<UUID> ids, Collection<UUID> roundIds) {
