@@ -324,6 +324,25 @@ class OrganisersIT extends RoundJourney {
     }
 
     @Test
+    void keepsABagThatIsNotMarkedAsReadyAsLongAsTheOthers() {
+        UUID late = placedBy(organiser, entered(roundId, "Wang"));
+        UUID neverPacked = placedBy(organiser, entered(roundId, "Lin"));
+        Stream.of(late, neverPacked).forEach(orderId -> accept(orderId, Map.of()));
+
+        clock.advance(UNTIL_WINDOW.plusDays(1));
+        handOver(organiser, late);
+        clock.advance(Duration.ofMinutes(11));
+
+        assertThat(published
+                        .await("order.cancelled.v1", neverPacked)
+                        .at("/data/reason")
+                        .asString())
+                .isEqualTo("store_silent");
+        assertThat(figures(organiser, today().minusDays(2), today()))
+                .containsExactly(List.of(2500L, 0L, 250L, 2500L, 2250L));
+    }
+
+    @Test
     void leavesAgeRestrictedGoodsToTheStore() {
         UUID orderId = placedBy(organiser, entered(roundId, "Wang"));
         accept(orderId, Map.of("ageRestricted", true));

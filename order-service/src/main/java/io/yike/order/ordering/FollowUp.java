@@ -106,7 +106,7 @@ class FollowUp {
                 if (order.isAtUnattendedStore()) {
                     setHandOverDeadlines(order, expectedReadyAt);
                 } else {
-                    set(order, OrderDeadline.PACKING, expectedReadyAt.plus(waits.packing()));
+                    set(order, OrderDeadline.PACKING, packingDeadline(order, expectedReadyAt));
                 }
             }
             case OrderEvent.Ready ready -> {
@@ -155,12 +155,19 @@ class FollowUp {
             case OrderState.Authorised _, OrderState.Offered _ ->
                 set(order, OrderDeadline.ROUTING, windowEnd.plus(waits.routingGrace()));
             case OrderState.Accepted(Acceptance bag) ->
-                set(order, OrderDeadline.PACKING, bag.expectedReadyAt().plus(waits.packing()));
+                set(order, OrderDeadline.PACKING, packingDeadline(order, bag.expectedReadyAt()));
             case OrderState.Ready ready -> setHandOverDeadlines(order, ready.readyAt());
             case OrderState.Placed _, OrderState.Taken _, OrderState.Ended _ -> {
                 // No deadline counts from the window.
             }
         }
+    }
+
+    /// An organiser hands out bags that the store forgot to mark as ready, so they wait as long as the others.
+    private Instant packingDeadline(Order order, Instant expectedReadyAt) {
+        return order.agreement().pickupPointId() == null
+                ? expectedReadyAt.plus(waits.packing())
+                : Collecting.deadline(order, expectedReadyAt, waits.packing());
     }
 
     private void setHandOverDeadlines(Order order, Instant readyAt) {
