@@ -4,6 +4,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.jdbc.Row;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,8 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rounds at a store that cannot hand them out any more.
 class RoundClosuresIT extends RoundJourney {
@@ -71,6 +74,20 @@ class RoundClosuresIT extends RoundJourney {
         Awaitility.await().until(() -> stateOf(meal), "cancelled"::equals);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", \"until\": \"2099-01-01T00:00:00Z\""})
+    void cancelsAMealButNoGroupBuyIfTheStoreClosesDuringIt(String until) {
+        Instant noon = day.atTime(12, 0).atZone(ZONE).toInstant();
+        placeAuthorised(with(pickup(), "roundId", roundId));
+        UUID meal = openRound(with(with(newRound(0, 5), "kind", "meal"), "window", window(noon, Duration.ofHours(1))));
+        clock.advance(Duration.between(clock.instant(), noon.plusSeconds(300)));
+        published.await("round.closed.v1", roundId);
+
+        theStoreChanges("\"state\": \"closed\"" + until, day.plusDays(1));
+
+        assertThat(List.of(stateOf(meal), stateOf(roundId))).containsExactly("cancelled", "going_ahead");
+    }
+
     private UUID openRoundOn(LocalDate date) {
         Instant noon = date.atTime(12, 0).atZone(ZONE).toInstant();
         return openRound(with(newRound(1, 5), "window", window(noon, Duration.ofHours(1))));
@@ -109,7 +126,9 @@ class RoundClosuresIT extends RoundJourney {
                         "there"));
         Awaitility.await().until(() -> !stores.getAllServeEvents().isEmpty());
         Awaitility.await()
-                .until(() -> jdbc.sql("select not exists (select from deadline where kind = 'round-store-changed')")
+                .until(() -> jdbc.sql(
+                                "select not exists (select from deadline where kind = 'round-store-changed' and due <= ?)")
+                        .param(Row.utc(clock.instant()))
                         .query(Boolean.class)
                         .single());
     }

@@ -44,7 +44,6 @@ import org.springframework.context.annotation.Configuration;
 class StoreClosures {
 
     private static final String CHECK = "round-store-changed";
-    private static final String MEAL_STARTS = "meal-starts-at-closed-store";
 
     @Bean
     EventHandler<StoreListed> roundsOnStoreListed(Rounds rounds, Deadlines deadlines, Clock clock) {
@@ -64,28 +63,13 @@ class StoreClosures {
             UUID storeId = rounds.find(roundId).orElseThrow().terms().storeId();
             StoreJson store = Objects.requireNonNull(stores.getStore(storeId).getBody());
             RoundTerms terms = rounds.lock(roundId).terms();
-            if (isClosedFor(store, terms.window(), now)) {
-                changeRound.cancel(roundId, now);
-            } else if (terms.meal() != null
-                    && isClosedWithoutEnd(store)
-                    && now.isBefore(terms.window().start())) {
-                deadlines.set(MEAL_STARTS, roundId.toString(), terms.window().start());
+            Instant start = terms.window().start();
+            boolean isMealAtRisk = terms.meal() != null && isClosedWithoutEnd(store);
+            if (isMealAtRisk && now.isBefore(start)) {
+                // The store may still reopen.
+                deadlines.set(CHECK, roundId.toString(), start);
             }
-        });
-    }
-
-    /// A store that has closed without an end time may still reopen, so its meal is cancelled only when it should
-    /// start.
-    @Bean
-    DeadlineHandler mealStartsAtClosedStore(
-            Rounds rounds, ChangeRound changeRound, Deadlines deadlines, ServiceClients clients) {
-        StoresApi stores = clients.create(StoresApi.class, "store-service");
-        return new RoundDeadlines.Handler(MEAL_STARTS, (roundId, now) -> {
-            RoundTerms terms = rounds.find(roundId).orElseThrow().terms();
-            if (now.isBefore(terms.window().start())) {
-                deadlines.set(MEAL_STARTS, roundId.toString(), terms.window().start());
-            } else if (isClosedWithoutEnd(
-                    Objects.requireNonNull(stores.getStore(terms.storeId()).getBody()))) {
+            if (isClosedFor(store, terms, now) || (isMealAtRisk && !now.isBefore(start))) {
                 changeRound.cancel(roundId, now);
             }
         });
@@ -96,16 +80,18 @@ class StoreClosures {
                 && store.getAvailability().getUntil() == null;
     }
 
-    private static boolean isClosedFor(StoreJson store, Window window, Instant now) {
+    /// A group buy's bags can wait for the store to reopen once the window has begun, but a meal cannot.
+    private static boolean isClosedFor(StoreJson store, RoundTerms terms, Instant now) {
         AvailabilityJson availability = store.getAvailability();
         if (availability.getStanding() != null && availability.getStanding() != StoreStandingJson.ACTIVE) {
             return true;
         }
+        Window window = terms.window();
         OffsetDateTime until = availability.getUntil();
         boolean reopensTooLate = availability.getState() == AvailabilityStateJson.CLOSED
                 && until != null
                 && !until.toInstant().isBefore(window.end());
-        return now.isBefore(window.start())
+        return (terms.meal() != null || now.isBefore(window.start()))
                 && (reopensTooLate
                         || hours(store.getHours())
                                 .openings(new Span(window.start(), window.end()), ZoneId.of(store.getTimeZone()))
