@@ -6567,9 +6567,9 @@ components:
         household: {type: string, description: "The member's present household, if any."}
         pieces: {type: object, additionalProperties: {type: integer, format: int32}, description: 'By SKU: the pieces that are held for an open order, or were handed over and not refunded as missing. A substitute has its own SKU.'}
         subsidy: {$ref: '#/components/schemas/Money', description: 'Held for an open order. For an ended one, what the office pays after refunds.'}
-        memberPays: {$ref: '#/components/schemas/Money', description: "The member's share with any fee, before refunds. Zero if the store took the order, and the member never came to pay."}
+        memberPays: {$ref: '#/components/schemas/Money', description: "The member's share with any fee, before refunds."}
         memberRefunded: {$ref: '#/components/schemas/Money', description: 'The sum of the refunds to the member, including pending ones.'}
-        memberPaid: {$ref: '#/components/schemas/Money', description: 'What the member pays in the end: `memberPays` less `memberRefunded`.'}
+        memberPaid: {$ref: '#/components/schemas/Money', description: 'What the member pays in the end: `memberPays` less `memberRefunded`, and less what a failed handover has left unpaid.'}
     ProgrammeUsePage:
       type: object
       required: [items, completed, subsidyPaid]

@@ -9,10 +9,11 @@ import { texts } from './texts.js';
 /** @param {string} [code] */
 export const reasonLine = code => (reasonText(code) ? html`<p>${reasonText(code)}</p>` : nothing);
 
-/** @param {import('../../types.js').Money} [earned] */
-function earningsText(earned) {
-  if (!earned?.amount) return texts.earnsNothing;
-  return (earned.amount > 0 ? texts.earns : texts.costs)(formatMoney({ ...earned, amount: Math.abs(earned.amount) }));
+/** @param {import('../../shared/statement/types.js').Statement['lines'][number]} [line] */
+function earningsText(line) {
+  const amount = line ? (line.earned?.amount ?? 0) + (line.amounts.payment_lost ?? 0) : 0;
+  if (!line?.earned || !amount) return texts.earnsNothing;
+  return (amount > 0 ? texts.earns : texts.costs)(formatMoney({ ...line.earned, amount: Math.abs(amount) }));
 }
 
 /** @param {import('../../types.js').Offer} offer one that the store had accepted */
@@ -27,5 +28,5 @@ export function endingLines({ orderId }) {
     `/v1/accounts/${party}/statement?from=${addDays(day, -1)}&to=${addDays(day, 7)}&orderId=${orderId}`,
     15_000,
   );
-  return html`${reasonLine(order.reason)}${statement ? html`<p>${earningsText(statement.lines[0]?.earned)}</p>` : nothing}`;
+  return html`${reasonLine(order.reason)}${statement ? html`<p>${earningsText(statement.lines[0])}</p>` : nothing}`;
 }

@@ -11,7 +11,7 @@ export default {
   refundLater: 'The goods are restocked. Refund them later under Sales.',
   whatIsSaleable: 'What can be sold again?',
   restockMeans:
-    'Ticked goods are added to the stock, and refunded if the customer was charged for them. If the courier is at fault, the carrier pays you for the others.',
+    'Ticked goods are added to the stock, and refunded with any subsidy if the customer was charged for them. If the courier is at fault, the carrier pays you for the others.',
   addToStock: 'Add to the stock',
   missingSince: time => `Reported missing ${time}. Off sale until you count it`,
   countIt: 'Count',

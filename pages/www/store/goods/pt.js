@@ -13,7 +13,7 @@ export default {
   refundLater: 'Os artigos foram repostos. Reembolse-os mais tarde em Vendas.',
   whatIsSaleable: 'O que pode voltar a ser vendido?',
   restockMeans:
-    'Os artigos marcados voltam ao stock e são reembolsados se o cliente os pagou. Se a culpa for do estafeta, o transportador paga-lhe os restantes.',
+    'Os artigos marcados voltam ao stock e são reembolsados, com qualquer subsídio, se o cliente os pagou. Se a culpa for do estafeta, o transportador paga-lhe os restantes.',
   addToStock: 'Repor no stock',
   missingSince: time => `Em falta desde ${time}. Fora de venda até nova contagem`,
   countIt: 'Contar',

@@ -4,6 +4,7 @@ import { ApiError, requestJson, requestWithRetry } from '../../shared/api.js';
 import { isRunning, runAction } from '../../shared/forms.js';
 import { redraw, html, modal, showToast } from '../../shared/render.js';
 import { formatMoney, errorMessage, isChinese, commonTexts } from '../../shared/i18n.js';
+import { cachedResource } from '../../shared/polling.js';
 import { pricePerWeight, weight } from '../../shared/weights.js';
 import { amountOf, lineName, readItem, readReturned, replaceOffer } from '../store-state.js';
 import { goodsTexts } from './texts.js';
@@ -218,7 +219,7 @@ export function askRestock(offer) {
       modal(
         goodsTexts.whatIsSaleable,
         html`<form class="stack" @submit=${submit(send)}>
-          ${checkboxList(lines, !isRuined)}
+          ${checkboxList(lines, !isRuined && !cachedResource(`/v1/orders/${offer.orderId}`)?.meal)}
           <p class="soft">${goodsTexts.restockMeans}</p>
           <button class="go big" ?disabled=${isRunning('restock')}>${goodsTexts.addToStock}</button>
         </form>`,

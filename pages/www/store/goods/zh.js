@@ -7,7 +7,8 @@ export default {
   declineOrder: '确认拒单',
   refundLater: '商品已恢复库存，请稍后在“经营”中办理退款。',
   whatIsSaleable: '哪些商品可以再次销售？',
-  restockMeans: '勾选的商品会加回库存；已向顾客收钱的，会退给顾客。属于骑手责任的，其余商品由承运方赔偿。',
+  restockMeans:
+    '勾选的商品会加回库存；已向顾客收钱的，会退给顾客，补贴也一并退回。属于骑手责任的，其余商品由承运方赔偿。',
   addToStock: '加回库存',
   missingSince: (/** @type {string} */ time) => `${time} 报了缺货，盘点后恢复售卖`,
   countIt: '盘点',

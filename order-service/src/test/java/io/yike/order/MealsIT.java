@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /// Tests a canteen's meals, their portions and subsidies, and its regulars. The set is `tea`, for 6.50.
@@ -190,10 +192,14 @@ class MealsIT extends ProgrammeJourney {
                 .doesNotContainKey("resident:" + residentId);
     }
 
-    @Test
-    void reportsAnUncollectedMealAsUnpaidButUsesItsSubsidy() {
-        UUID orderId =
-                packed(api.as(store), byClerk(openRound(newMeal(day))), List.of(line(1, "tea", 1, "as_ordered", 650)));
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reportsAnUncollectedMealAsUnpaidButUsesItsSubsidy(boolean isEntered) {
+        UUID meal = openRound(newMeal(day));
+        UUID orderId = packed(
+                api.as(isEntered ? store : member),
+                isEntered ? byClerk(meal) : with(joining(meal), "programmeId", programmeId),
+                List.of(line(1, "tea", 1, "as_ordered", 650)));
 
         clock.advance(
                 Duration.between(clock.instant(), day.atTime(20, 0).atZone(ZONE).toInstant()));

@@ -3,12 +3,14 @@ package io.yike.order.programmes;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.order.OrderSettings;
+import io.yike.order.settlement.Debts;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -21,9 +23,11 @@ public class ProgrammeUses {
     private static final String OF_MONTH = "u.programme_id = :programme and u.due_at >= :from and u.due_at < :until";
 
     private final JdbcClient jdbc;
+    private final Debts debts;
     private final ZoneId zone;
 
-    ProgrammeUses(JdbcClient jdbc, OrderSettings settings) {
+    ProgrammeUses(JdbcClient jdbc, Debts debts, OrderSettings settings) {
+        this.debts = debts;
         this.jdbc = jdbc;
         this.zone = settings.zone();
     }
@@ -44,10 +48,11 @@ public class ProgrammeUses {
             Map<String, Integer> pieces,
             long subsidy,
             long memberPays,
-            long memberRefunded) {
+            long memberRefunded,
+            long memberUnpaid) {
 
         public long memberPaid() {
-            return memberPays - memberRefunded;
+            return Math.max(0, memberPays - memberRefunded - memberUnpaid);
         }
 
         public Cursor cursor() {
@@ -62,13 +67,12 @@ public class ProgrammeUses {
     public List<Use> list(UUID programmeId, YearMonth month, @Nullable Cursor after, int limit) {
         return ofMonth("""
                 select u.*, o.status, o.store_id, o.placed_at, o.ended_at, m.resident_id, m.name, m.reference,
-                    m.household,
-                    -- A store that took the order itself bears what the member was to pay at a failed handover.
-                            case when o.taken_at is not null and o.pay_by in ('cash', 'card_at_door')
-                                and o.ended_at is not null and o.status <> 'completed' then 0
-                            else coalesce((o.detail #>> '{ending,fee,amount}')::bigint,
+                    m.household, o.taken_at, o.resident_id as buyer_id,
+                            o.pay_by in ('cash', 'card_at_door') and o.ended_at is not null
+                                and o.status <> 'completed' as missed_paying,
+                    coalesce((o.detail #>> '{ending,fee,amount}')::bigint,
                         coalesce((o.detail #>> '{acceptance,goodsTotal,amount}')::bigint, o.goods_total)
-                            + o.delivery_fee) end as member_pays,
+                            + o.delivery_fee) as member_pays,
                             (select coalesce(sum(r.amount), 0)::bigint from refund r
                                 where r.order_id = o.id and r.status <> 'refused') as member_refunded
                 from programme_order u
@@ -82,7 +86,7 @@ public class ProgrammeUses {
                 .param("afterId", after == null ? null : after.id())
                 .param("afterAt", after == null ? null : Row.utc(after.at()))
                 .param("limit", limit)
-                .query(Row.to(ProgrammeUses::use))
+                .query(Row.to(this::use))
                 .list();
     }
 
@@ -104,7 +108,7 @@ public class ProgrammeUses {
                 .param("until", month.plusMonths(1).atDay(1).atStartOfDay(zone).toOffsetDateTime());
     }
 
-    private static Use use(Row row) throws SQLException {
+    private Use use(Row row) throws SQLException {
         return new Use(
                 row.uuid("order_id"),
                 row.text("status"),
@@ -120,6 +124,18 @@ public class ProgrammeUses {
                 Allowances.pieces(row.findText("handed_over").orElse(row.text("pieces"))),
                 row.number("subsidy"),
                 row.number("member_pays"),
-                row.number("member_refunded"));
+                row.number("member_refunded"),
+                unpaid(row));
+    }
+
+    /// Returns what was to be paid at a handover that failed. A store bears it for an order that it took itself.
+    private long unpaid(Row row) throws SQLException {
+        if (!row.flag("missed_paying")) {
+            return 0;
+        }
+        Optional<UUID> debtor = row.findUuid("taken_at").isPresent() ? Optional.empty() : row.findUuid("buyer_id");
+        return debtor.isEmpty()
+                ? row.number("member_pays")
+                : debts.of("resident:" + debtor.get(), row.uuid("order_id"));
     }
 }

@@ -16,6 +16,9 @@ public final class Collecting {
     /// hand-over late.
     public static final Duration AT_POINT = Duration.ofHours(24);
 
+    /// How long after its window a meal waits for a person who is late.
+    private static final Duration AFTER_MEAL = Duration.ofHours(1);
+
     private Collecting() {}
 
     /// Returns the pickup deadline: when the store has been open for `pickup` since the bag could be collected, but not
@@ -26,7 +29,9 @@ public final class Collecting {
             return later(readyAt, window.end()).plus(AT_POINT);
         }
         Instant deadline = closedTimes(order).afterOpenFor(pickup, collectableAt(order, readyAt));
-        return window == null ? deadline : later(deadline, window.end());
+        return window == null
+                ? deadline
+                : later(deadline, window.end().plus(order.agreement().meal() == null ? Duration.ZERO : AFTER_MEAL));
     }
 
     /// Returns the latest of the packing, a change to a pickup, and the start of the window.
