@@ -87,3 +87,23 @@ test('guesses no day from a weekday in the middle of its rows', () => {
   assert.deepEqual(days('星期|菜\n|鱼\n周一|肉\n|汤\n|鸡\n周二|虾\n|粥'), Array(7).fill('?'));
   assert.deepEqual(days('|菜\n周一|鱼\n|肉\n周二|鸡\n|虾'), ['11', '12']);
 });
+
+test('puts no line on the day above it', () => {
+  assert.deepEqual(read('周一（鱼、菜）\n周二红烧肉\n周三、周四：鸡\n周五，虾\n周六周日休息'), [
+    '11 - （鱼、菜）',
+    '12 - 红烧肉',
+    '? - 鸡',
+    '15 - 虾',
+    '? - 周六周日休息',
+  ]);
+  assert.deepEqual(read('Monday: fish\nTuesday, pie\nWed & Thu: soup'), ['11 - fish', '12 - pie', '? - soup']);
+  assert.deepEqual(read('周一 午餐：肉 晚餐：粥\n周二 午餐：鱼'), ['11 lunch 肉', '11 dinner 粥', '12 lunch 鱼']);
+});
+
+test('leaves a remark, and a cell that may span all days, for the clerk to place', () => {
+  assert.deepEqual(read('|周一|周二|周三|周四\n荤|鱼|鸡|虾|肉\n汤|蛋汤|||\n备注：鱼有刺请慢用||||').slice(4), [
+    '? - 蛋汤',
+    '? - 备注：鱼有刺请慢用',
+  ]);
+  assert.deepEqual(read('星期|菜\n周一|鱼\n周二|鸡\n每日例汤免费|').slice(2), ['? - 每日例汤免费']);
+});

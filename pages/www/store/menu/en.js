@@ -51,4 +51,5 @@ export default {
   use: n => `Use ${n} ${n === 1 ? 'text' : 'texts'}`,
   byColumns: 'Divide by columns',
   byRows: 'Divide by rows',
+  everyMeal: 'Every meal',
 };

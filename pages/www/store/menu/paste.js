@@ -10,6 +10,9 @@ import { dayIn, mealIn } from './labels.js';
  */
 /** @typedef {{heading: string, label: Day, meal?: Meal, text: string, course?: string}} Found */
 
+/** A text this short in the first column names a course without dishes, rather than making a remark. */
+const LONGEST_COURSE = 4;
+
 /**
  * @param {string} text
  * @param {string} separator
@@ -26,15 +29,30 @@ function split(text, separator) {
   return rows.filter(row => row.some(Boolean));
 }
 
+/** How a line goes on after the first of several days. */
+const SEVERAL_DAYS =
+  /^(?:[、和及至到~～]?\s*(?:周|星期)[一二三四五六日天]|[、至到~～][一二三四五六日]|(?:&|and |to |e |a )?\s*(?:mon|tues|wednes|thurs|fri)day\s*:|&)/i;
+
 /**
  * Makes a row of a day, a meal and dishes from a line such as `Monday: lunch: rice`.
  * @param {string} line
  */
 function rowOf(line) {
-  const ends = [...line.matchAll(/[\s:：]|$|早|午|中|晚/g)].map(({ index }) => index).slice(0, 6);
-  const end = ends.reverse().find(each => dayIn(line.slice(0, each))) ?? 0;
-  const { meal = '', rest } = mealIn(line.slice(end).replace(/^[\s:：—-]+/, ''));
-  return [line.slice(0, end).replace(/[\s:：]+$/, ''), meal, rest];
+  // Brackets at the end of a line hold dishes, and a Chinese weekday needs nothing after it.
+  const ends = [
+    ...line.matchAll(/[\s:：,，、&]|$|早|午|中|晚|[(（](?=\D*$)|((?:周|星期)[一二三四五六日天])(?![(（】])/g),
+  ]
+    .map(({ index, 1: weekday = '' }) => index + weekday.length)
+    .slice(0, 7);
+  const isDay = (/** @type {string} */ text) =>
+    dayIn(text) && !/[&、]/.test(text) && !(text === line && /[(（]\D*[)）]$/.test(line));
+  const end = ends.reverse().find(each => isDay(line.slice(0, each))) ?? 0;
+  const after = line.slice(end).replace(/^[\s:：,，—-]+/, '');
+  // Several days share a text, which the clerk places.
+  const [, days, shared = ''] = (end && SEVERAL_DAYS.test(after) && /^([^:：]*)[:：]?\s*(.*)/.exec(line)) || [];
+  if (days) return [days, '', shared || days];
+  const { meal = '', rest } = mealIn(after);
+  return [line.slice(0, end).replace(/[\s:：,，]+$/, ''), meal, rest];
 }
 
 /** @param {string} cell such as `Monday: rice`, whose commas only separate dishes */
@@ -42,6 +60,9 @@ function isSentence(cell) {
   const [day, , dishes] = rowOf(cell);
   return Boolean(day && dishes);
 }
+
+/** The dishes of one meal, if the next meal follows them on the same line. */
+const NEXT_MEAL = /([:：][^:：]*[^\s:：,，。])[\s,，。]+(?=(?:[早午中晚][餐饭]|lunch|dinner)[:：])/gi;
 
 /**
  * A spreadsheet's cells are copied with tabs. A text is CSV only if all its lines have as many cells.
@@ -62,7 +83,9 @@ function gridOf(pasted) {
     .map(separator => split(text, separator))
     .find(rows => rows.every(row => row.length > 1 && row.length === rows[0]?.length && !isSentence(row[0] ?? '')));
   if (csv) return csv;
-  const lines = split(text, '\t').flatMap(([line = '']) => line.split(/[;；]\s*(?=[\p{L}]+[:：])/u));
+  const lines = split(text, '\t').flatMap(([line = '']) =>
+    line.replace(NEXT_MEAL, '$1;').split(/[;；]\s*(?=[\p{L}]+[:：])/u),
+  );
   const rows = lines.map(rowOf);
   if (rows.filter(([day]) => day).length < 2) return lines.map(line => [line]);
   // What comes before the first day is a title, which may name the meal.
@@ -190,6 +213,13 @@ function readAcross(grid, week) {
       columnMeals = row.map(cell => (meal = headingIn(cell) ?? meal));
       course = '';
     }
+    // Spreadsheets copy a cell that is merged across all days as that of the first day.
+    const [only, other] = row.slice(first).filter(Boolean);
+    if (only && only === row[first] && !other && row[first - 1] && new Set(header).size > 4) {
+      const day = { heading: course, label: { dates: [] }, meal: rowMeal, text: only };
+      days.set(day, new Map([[rowMeal, day]]));
+      continue;
+    }
     for (const [at, cell] of row.entries()) {
       const day = header[at];
       if (!day || !cell || headingIn(cell)) continue;
@@ -221,6 +251,23 @@ function hasCentredDays(grid, week) {
 }
 
 /**
+ * Returns the texts below the first day that have a row to themselves and belong to no day, such as a note on allergens.
+ * @param {Grid} grid
+ * @param {Part[]} parts
+ * @param {string[]} week
+ * @returns {Part[]}
+ */
+const remarksOf = (grid, parts, week) =>
+  grid
+    .slice(grid.findIndex(row => daysIn(row, week) > 0))
+    .map(row => row.filter(Boolean))
+    .flatMap(([text = '', other]) =>
+      other || text.length <= LONGEST_COURSE || dayIn(text) || headingIn(text) ? [] : [text],
+    )
+    .filter(text => !parts.some(part => part.text.includes(text)))
+    .map(text => ({ heading: '', text }));
+
+/**
  * @param {string} pasted
  * @param {string[]} week its dates, from Monday
  * @param {boolean} [byColumns] how to divide a menu whose days are not found
@@ -244,5 +291,5 @@ export function readMenu(pasted, week, byColumns = false) {
     const isOnlyOne = found.filter(other => other.meal === meal && dayOf(other.label) === dayOf(label)).length === 1;
     return { heading, meal, text: text.trim(), day: isOnlyOne ? dayOf(label) : undefined };
   });
-  return { parts, hasDays: true, hasOtherDates };
+  return { parts: [...parts, ...remarksOf(grid, parts, week)], hasDays: true, hasOtherDates };
 }

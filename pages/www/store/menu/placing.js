@@ -11,6 +11,8 @@ import { editCells } from './week.js';
 
 const MOST_CHARACTERS = 100_000;
 const MOST_PARTS = 200;
+/** Stands for all meals that get another text. */
+const EVERY_MEAL = '*';
 
 /** @type {(ReturnType<typeof readMenu> & {text: string, byColumns: boolean, keys: string[]}) | null} */
 let pasted = null;
@@ -44,7 +46,7 @@ function read(week, text, byColumns = false) {
 function use(week, { parts, keys }) {
   const textOf = (/** @type {string} */ key) =>
     parts
-      .filter((_, at) => keys[at] === key)
+      .filter((_, at) => keys[at] === key || keys[at] === EVERY_MEAL)
       .map(({ text }) => text)
       .join('\n');
   editCells(
@@ -70,6 +72,7 @@ const partCard = (week, keys, { heading, meal, text }, at) =>
         }}
       >
         <option value="" .selected=${live(!keys[at])}>${texts.leaveOut}</option>
+        <option value=${EVERY_MEAL} .selected=${live(keys[at] === EVERY_MEAL)}>${texts.everyMeal}</option>
         ${week.cells
           .filter(cell => cell.isEditable)
           .map(

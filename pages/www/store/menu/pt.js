@@ -58,4 +58,5 @@ export default {
   use: n => `Usar ${n} ${n === 1 ? 'texto' : 'textos'}`,
   byColumns: 'Dividir por colunas',
   byRows: 'Dividir por linhas',
+  everyMeal: 'Todas as refeições',
 };

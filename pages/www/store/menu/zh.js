@@ -50,4 +50,5 @@ export default {
   use: (/** @type {number} */ n) => `使用 ${n} 段文字`,
   byColumns: '按列分段',
   byRows: '按行分段',
+  everyMeal: '加到每一餐',
 };
