@@ -23,6 +23,11 @@ const UNDO_MS = 5000;
  * @type {Map<string, {send?: () => void, timer?: ReturnType<typeof setTimeout>}>}
  */
 const tapped = new Map();
+/**
+ * The tapped bags keep their rows until the filter changes, so that no other bag moves under the finger.
+ * @type {Set<string>}
+ */
+const keptInPlace = new Set();
 let search = '';
 let showsOnlyWaiting = false;
 
@@ -45,6 +50,12 @@ const post = ({ roundId }, { orderId }, step) => requestWithRetry('POST', `${bag
 const bagPath = (roundId, orderId) => `/v1/rounds/${roundId}/bags/${orderId}`;
 
 /**
+ * The device remembers a tap until the service has answered, in case the tab is closed while it is offline.
+ * @param {string} orderId
+ */
+const unsentKey = orderId => `handed over ${orderId}`;
+
+/**
  * @param {Round} round
  * @param {Bag} bag
  */
@@ -56,17 +67,22 @@ function handOver(round, bag) {
     post(round, bag, 'hand-over')
       .catch(failure => {
         tapped.delete(bag.orderId);
+        localStorage.removeItem(unsentKey(bag.orderId));
         showToast(commonTexts.inField(bag.bagName ?? '', errorMessage(failure)));
       })
+      .then(() => localStorage.removeItem(unsentKey(bag.orderId)))
       .then(roundWithSheet(round.roundId).reload);
   };
   if (!tapped.has(bag.orderId)) tapped.set(bag.orderId, { send, timer: setTimeout(send, UNDO_MS) });
+  localStorage.setItem(unsentKey(bag.orderId), '1');
+  keptInPlace.add(bag.orderId);
   redraw();
 }
 
 /** @param {Bag} bag */
 function undo({ orderId }) {
   clearTimeout(tapped.get(orderId)?.timer);
+  localStorage.removeItem(unsentKey(orderId));
   tapped.delete(orderId);
   redraw();
 }
@@ -181,6 +197,7 @@ const filters = () =>
         .value=${live(search)}
         @input=${(/** @type {Event & {target: HTMLInputElement}} */ { target }) => {
           search = target.value;
+          keptInPlace.clear();
           redraw();
         }}
       />
@@ -191,6 +208,7 @@ const filters = () =>
         .checked=${showsOnlyWaiting}
         @change=${() => {
           showsOnlyWaiting = !showsOnlyWaiting;
+          keptInPlace.clear();
           redraw();
         }}
       /><span>${texts.onlyWaiting}</span></label
@@ -204,11 +222,14 @@ const filters = () =>
  */
 export function bagsView(round, sheet, isStore = false) {
   const bags = sheet.bags.filter(bag => bag.bagName && bag.fulfilment === 'pickup');
+  for (const bag of bags.filter(each => localStorage.getItem(unsentKey(each.orderId)) && !tapped.has(each.orderId)))
+    if (isWaiting(bag)) handOver(round, bag);
+    else localStorage.removeItem(unsentKey(bag.orderId));
   const dropped = (sheet.dropped ?? []).filter(bag => bag.bagName);
   const shown = bags.filter(
     bag =>
       comparable(`${bag.bagName}#${bag.number ?? ''}`).includes(comparable(search)) &&
-      (!showsOnlyWaiting || isWaiting(bag) || tapped.get(bag.orderId)?.send),
+      (!showsOnlyWaiting || isWaiting(bag) || keptInPlace.has(bag.orderId)),
   );
   return html`${
     bags.length
