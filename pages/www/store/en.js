@@ -215,4 +215,5 @@ export default {
     putAway: 'Clear',
     isAway: 'Cleared',
   },
+  cancelIfMissing: 'If nothing is left, or an item that cannot be changed is missing, cancel the order.',
 };

@@ -4,6 +4,7 @@ import { ApiError, requestJson, requestWithRetry } from '../shared/api.js';
 import { countdownDial, redraw, html, icon, loadingPage, nothing, showToast } from '../shared/render.js';
 import { pricePerWeight, priceOfWeight, weight } from '../shared/weights.js';
 import { formatMoney, errorMessage, commonTexts } from '../shared/i18n.js';
+import { orderButtons, orderDialog } from './card.js';
 import { goodsTexts } from './goods/texts.js';
 import { dueText, scheduledText, respondToOffer, isSending } from './offers.js';
 import { itemName, searchItems } from './goods/search.js';
@@ -267,6 +268,12 @@ function outcome(offer) {
   return { pieces, price: { amount, currency: offer.storeTotal.currency } };
 }
 
+/**
+ * A round's bags are worked through on its sheet.
+ * @param {Offer} [offer]
+ */
+const listOf = offer => (offer?.roundId ? `#/rounds/${offer.roundId}` : '#/');
+
 /** @param {Offer} offer */
 async function acceptWithChanges(offer) {
   const changed = offer.lines.filter(line => isChanged(offer, line));
@@ -296,7 +303,7 @@ async function acceptWithChanges(offer) {
   if (isAccepted) {
     changes = new Map();
     for (const line of changed) readItem(line.sku).catch(() => {});
-    location.hash = '#/';
+    location.hash = listOf(offer);
     const order = await requestJson('GET', `/v1/orders/${offer.orderId}`).catch(() => null);
     showToast(order?.payment?.paidAlready && !order.platformId ? texts.payBackDifference : texts.acceptedLikeThis);
   }
@@ -315,7 +322,7 @@ export function partialAcceptPage(id) {
   const left = Math.max(0, Math.ceil(secondsTo(offer?.expiresAt)));
   const totalSeconds = offer ? (Date.parse(offer.expiresAt ?? '') - Date.parse(offer.offeredAt)) / 1000 : 1;
   return html` <header class="bar">
-      <a class="button plain square" href="#/" aria-label=${commonTexts.back}>${icon('back')}</a>
+      <a class="button plain square" href=${listOf(offer)} aria-label=${commonTexts.back}>${icon('back')}</a>
       <h1>
         ${offer?.number ? `#${offer.number} · ` : ''}${offer?.state === 'accepted' ? texts.somethingMissing : texts.acceptInPart}${
           offer ? html`<small>${offer.window ? scheduledText(offer.window) : dueText(offer)}</small>` : nothing
@@ -329,11 +336,11 @@ export function partialAcceptPage(id) {
             <div class="card empty">
               ${icon('bag')}
               <p><b>${texts.offerIsOver}</b></p>
-              <a class="button" href="#/">${texts.toOrders}</a>
+              <a class="button" href=${listOf(offer)}>${texts.toOrders}</a>
             </div>
           </main>`
         : linesView(offer)
-    }`;
+    }${orderDialog()}`;
 }
 
 /** @param {Offer} offer */
@@ -357,6 +364,12 @@ function linesView(offer) {
         <button class="go big" ?disabled=${pieces === 0 || isSending(offer)} @click=${() => acceptWithChanges(offer)}>
           ${isSending(offer) ? commonTexts.sending : offer.state === 'open' ? texts.acceptThis : texts.changeThis}
         </button>
+        ${
+          offer.state === 'accepted' && (!pieces || fixed.length)
+            ? html`<p class="soft">${texts.cancelIfMissing}</p>
+                ${orderButtons(offer)}`
+            : nothing
+        }
       </div>
     </section>
   </main>`;

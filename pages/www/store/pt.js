@@ -217,4 +217,5 @@ export default {
     putAway: 'Limpar',
     isAway: 'Encomenda apagada',
   },
+  cancelIfMissing: 'Se não restar nada, ou faltar um artigo que não pode ser alterado, cancele a encomenda.',
 };

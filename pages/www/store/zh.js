@@ -203,4 +203,5 @@ export default {
     putAway: '清空',
     isAway: '已清空',
   },
+  cancelIfMissing: '如果整单都缺货，或缺的是不能改动的商品，请取消订单。',
 };

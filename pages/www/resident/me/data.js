@@ -2,6 +2,7 @@
 import { requestWithRetry } from '../../shared/api.js';
 import { redraw, html, icon, nothing, modal, showToast } from '../../shared/render.js';
 import { commonTexts } from '../../shared/i18n.js';
+import { pageOf } from '../../shared/lists.js';
 import { tryAction, actionState, actionError } from '../shared/action.js';
 import { goTo, me } from '../shared/frame.js';
 import { cachedGet, refresh, withData } from '../shared/cache.js';
@@ -73,6 +74,7 @@ const confirmation = () =>
       previewPath(),
       (/** @type {ErasurePreview} */ preview) =>
         html`<p>${texts.eraseWhy}</p>
+          ${cachedGet(pageOf('/v1/pickup-points', 1))?.items.length ? html`<p class="note hot">${icon('warn')}<span>${texts.settleFirst}</span></p>` : nothing}
           ${erasureEffects(preview)}${actionError()}
           <button class="hot" ?disabled=${actionState.isBusy} @click=${() => erase(preview)}>
             ${texts.eraseNow}

@@ -101,4 +101,6 @@ export default {
   everywhereWhy: 'Use this if you lose your phone.',
   everywhereSure: 'Log out on all devices, including this one?',
   yes: 'Log out everywhere',
+  settleFirst:
+    'Settle with the store first: you lose your organiser’s report, and a point that you still organise is retired.',
 };

@@ -103,4 +103,6 @@ export default {
   everywhereWhy: 'Útil se perder o telemóvel.',
   everywhereSure: 'Sair em todos? Também terá de entrar de novo neste.',
   yes: 'Sair em todos',
+  settleFirst:
+    'Acerte primeiro as contas com a loja: perde o relatório de organizador, e o ponto que ainda organiza é desativado.',
 };

@@ -95,4 +95,5 @@ export default {
   everywhereWhy: '手机丢失时使用。',
   everywhereSure: '确定退出所有设备？本机也需要重新登录。',
   yes: '全部退出',
+  settleFirst: '请先和门店结清账目。注销后将看不到团长对账单，您仍在负责的自提点也会停用。',
 };

@@ -6,7 +6,7 @@ import { nameOf } from '../../shared/names.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon } from '../../shared/render.js';
 import { actionError, actionState, tryAction } from '../shared/action.js';
-import { refresh } from '../shared/cache.js';
+import { cachedFullList, refresh } from '../shared/cache.js';
 import { goTo, me } from '../shared/frame.js';
 import { termsText } from './points.js';
 import { texts } from './texts.js';
@@ -54,6 +54,8 @@ function form(point, token) {
  */
 export function invitationView(id, token) {
   const { value, error } = invitations(`${encodeURIComponent(id)}/${token}`);
+  // A used link leads its organiser to her point.
+  if (cachedFullList('/v1/pickup-points').some(point => point.pickupPointId === id && point.organiser)) goTo('', true);
   return {
     title: texts.invitation,
     back: '#/',

@@ -1,6 +1,7 @@
 /// The organiser's pages: her pickup points with their rounds, each round's bags, entering orders, and the report.
 import { ApiError } from '../../shared/api.js';
 import { dialogView } from '../../shared/forms.js';
+import { formatDay, localDate } from '../../shared/i18n.js';
 import { bagsView } from '../../shared/organising/bags.js';
 import { enterView } from '../../shared/organising/enter.js';
 import { roundWithSheet } from '../../shared/organising/sheet.js';
@@ -51,7 +52,9 @@ function roundView(id, isEntering) {
   const loaded = !isGone && value;
   return {
     title: isEntering ? organisingTexts.enterOrders : organisingTexts.bags,
-    subtitle: loaded ? titleOf(loaded[0]) : '',
+    subtitle: loaded
+      ? [titleOf(loaded[0]), ...(isEntering ? [] : [formatDay(localDate(loaded[0].window.start))])].join(' · ')
+      : '',
     back: isEntering ? `#/round/${id}` : '#/',
     content: loaded
       ? (isEntering ? enterView : roundPart)(...loaded)

@@ -231,9 +231,9 @@ function knownRows(round, known) {
       scrollTo(0, 0);
     });
   return known.length
-    ? html`<details class="card">
+    ? html`<details>
         <summary>${texts.known(known.length)}</summary>
-        <ul class="list">
+        <ul class="card list">
           ${known.map(row => html`<li><span class="grow">${row.text}</span><button @click=${() => reopen(row)}>${texts.enterAnyway}</button></li>`)}
         </ul>
       </details>`
@@ -260,7 +260,7 @@ export function enterView(round, sheet) {
     </label>
     <button ?disabled=${!items.length}>${texts.readList}</button>
   </form>`;
-  return html`<p class="soft" role="status">${lastEntered || texts.paidInPerson}</p>
+  return html`<p class="soft" role="status">${lastEntered || (rows[0].text ? nothing : texts.paidInPerson)}</p>
     ${
       !canJoin(round)
         ? html`<p class="note hot">${icon('warn')}<span>${texts.takesNoOrders(stateText(round))}</span></p>`

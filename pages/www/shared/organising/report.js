@@ -1,6 +1,6 @@
 /// What a store and the organisers of one pickup point owe each other. Both see the same figures.
 import { download, toCsv } from '../csv.js';
-import { DECIMAL_MARK, formatDay, formatMoney, localDate, toMajor } from '../i18n.js';
+import { DECIMAL_MARK, formatDate, formatDay, formatMoney, localDate, toMajor } from '../i18n.js';
 import { getJson } from '../lists.js';
 import { polledByKey } from '../polling.js';
 import { html, nothing } from '../render.js';
@@ -76,7 +76,13 @@ export function reportView(pickupPointId) {
     isValidRange(range) && reports(`/v1/pickup-points/${pickupPointId}/report?from=${range.from}&to=${range.to}`);
   /** @type {Account[] | undefined} */
   const accounts = source ? source.value?.accounts : undefined;
-  return html`${period.part()}${source ? loadingNote(source) : html`<p class="note hot">${texts.wrongRange}</p>`}
+  return html`<details>
+      <summary>
+        ${isValidRange(range) ? `${formatDate(range.from)} – ${formatDate(range.to)}` : texts.wrongRange}
+      </summary>
+      <div class="stack">${period.part()}</div>
+    </details>
+    ${source ? loadingNote(source) : html`<p class="note hot">${texts.wrongRange}</p>`}
     ${accounts?.length === 0 ? html`<p class="card soft">${texts.noFigures}</p>` : accounts?.map(accountCard)}
     <p class="soft">${texts.reportMeans}</p>`;
 }

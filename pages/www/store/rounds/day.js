@@ -58,7 +58,7 @@ const placeRow = ([round, { bags }]) =>
 const paperPage = ([round, sheet]) =>
   html`<div class="on-paper">
     <h2>${placeText(round)}<small>${titleOf(round)} · ${windowText(round)}</small></h2>
-    ${tables(sheet)}
+    ${tables(sheet, placeText(round))}
   </div>`;
 
 /**

@@ -65,4 +65,5 @@ export default {
   toSheet: 'Packing sheet',
   toMenu: 'The week’s menu',
   cancelMeal: 'Cancel this meal',
+  reportMissing: 'Report missing goods',
 };

@@ -67,4 +67,5 @@ export default {
   toSheet: 'Folha de preparação',
   toMenu: 'Ementa da semana',
   cancelMeal: 'Cancelar esta refeição',
+  reportMissing: 'Registar artigos em falta',
 };

@@ -22,7 +22,6 @@ import {
 import { loadingNote } from '../../shared/statement/parts.js';
 import { localDate, formatMoney } from '../../shared/i18n.js';
 import { amountOf, lineName, storeState, ensureItemsLoaded } from '../store-state.js';
-import { texts as storeTexts } from '../texts.js';
 import { openRoundForm } from './form.js';
 import { roundList } from './list.js';
 import { askToPostpone } from './postpone.js';
@@ -114,17 +113,17 @@ function actions(round, sheet) {
 /** @param {string} orderId */
 function missingLink(orderId) {
   const offer = storeState.offers?.find(each => each.orderId === orderId && each.state === 'accepted');
-  return offer?.lines.some(line => line.substitution === 'allowed') && storeState.servesOrders
-    ? html`<a class="line on-screen" href="#/part/${offer.id}">${storeTexts.somethingMissing}</a>`
+  return offer && storeState.servesOrders
+    ? html`<a class="line on-screen" href="#/part/${offer.id}">${texts.reportMissing}</a>`
     : nothing;
 }
 
 /** @param {Sheet['bags'][number]} bag */
-const bagRow = ({ orderId, number, bagName, state, fulfilment, lines, due }) =>
+const bagRow = ({ orderId, number, bagName, state, fulfilment, lines, missing, due }) =>
   html`<tr>
     <th scope="row">${number ? `#${number}` : '–'}</th>
     <td>
-      ${bagName ? html`<b class="line">${bagName}</b>` : nothing}${lines.map(line => html`<span class="line">${lineName(line)} ×&nbsp;<b>${amountOf(line)}</b></span>`)}${missingLink(orderId)}
+      ${bagName ? html`<b class="line">${bagName}</b>` : nothing}${lines.map(line => html`<span class="line">${lineName(line)} ×&nbsp;<b>${amountOf(line)}</b></span>`)}${missing?.map(line => html`<b class="line hot">${organisingTexts.missing(`${lineName(line)} ×\u00a0${amountOf(line)}`)}</b>`)}${missingLink(orderId)}
     </td>
     <td>
       ${texts.ways[fulfilment]}${due ? html`<b class="line">${texts.collect(formatMoney(due))}</b>` : nothing}<small
@@ -156,8 +155,11 @@ export const totalsCard = totals =>
     </table>
   </section>`;
 
-/** @param {Sheet} sheet */
-export const tables = ({ totals, bags }) =>
+/**
+ * @param {Sheet} sheet
+ * @param {string} [place] stands on every printed page of the bags
+ */
+export const tables = ({ totals, bags }, place) =>
   bags.length
     ? html` ${totalsCard(totals)}
         <section class="card bags">
@@ -166,7 +168,7 @@ export const tables = ({ totals, bags }) =>
             <thead>
               <tr>
                 <th>${texts.number}</th>
-                <th>${texts.items}</th>
+                <th>${[texts.items, place].filter(Boolean).join(' · ')}</th>
                 <th>${texts.handOver}</th>
               </tr>
             </thead>

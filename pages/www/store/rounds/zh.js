@@ -61,4 +61,5 @@ export default {
   toSheet: '分拣单',
   toMenu: '本周菜单',
   cancelMeal: '取消这一餐',
+  reportMissing: '登记缺货',
 };

@@ -7,7 +7,7 @@ export default {
   underWay: 'Packed, not yet with the customer',
   underWayMeans: 'They count as sales once the customer has them.',
   returned: 'Returned orders',
-  returnedMeans: 'The customer was charged in full. Check the goods: those that you can sell again are refunded.',
+  returnedMeans: 'Check the goods. The customer does not pay for those that you can sell again.',
   checkGoods: 'Check the goods',
   whichResaleable: 'What can you sell again?',
   resaleMeans:

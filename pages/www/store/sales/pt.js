@@ -9,7 +9,7 @@ export default {
   underWay: 'Prontas, ainda por entregar',
   underWayMeans: 'Contam como vendas quando o cliente as receber.',
   returned: 'Encomendas devolvidas',
-  returnedMeans: 'O cliente pagou o valor total. Verifique os artigos: os que puder voltar a vender são reembolsados.',
+  returnedMeans: 'Verifique os artigos. O cliente não paga os que puder voltar a vender.',
   checkGoods: 'Verificar artigos',
   whichResaleable: 'O que pode voltar a vender?',
   resaleMeans:

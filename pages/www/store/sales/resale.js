@@ -7,6 +7,7 @@ import { goodsText, lineName, packed } from '../../shared/statement/goods.js';
 import { card, dayAndTime, shortId } from '../../shared/statement/parts.js';
 import { commonTexts } from '../../shared/i18n.js';
 import { fetchAll } from '../../shared/lists.js';
+import { nameOf } from '../../shared/names.js';
 import { storeState } from '../store-state.js';
 import { texts } from './texts.js';
 
@@ -62,6 +63,16 @@ function mark(order, reload) {
 export const resaleButton = (order, reload) =>
   isWaiting(order) ? html`<button @click=${() => mark(order, reload)}>${texts.checkGoods}</button>` : nothing;
 
+/** @param {Order} order */
+const factsOf = ({ orderId, number, pickupPlace, endedAt, updatedAt }) =>
+  [
+    number ? `#${number}` : shortId(orderId),
+    pickupPlace?.pickupPointId && nameOf(pickupPlace),
+    dayAndTime(endedAt ?? updatedAt),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
 /** @param {Reload} reload */
 export function returnedCard(reload) {
   const waiting = (recent().value ?? []).filter(isWaiting);
@@ -73,9 +84,7 @@ export function returnedCard(reload) {
             ${waiting.map(
               order =>
                 html` <li>
-                  <span class="grow"
-                    ><b>${goodsText(order)}</b
-                    ><small>${dayAndTime(order.endedAt ?? order.updatedAt)} · ${shortId(order.orderId)}</small></span
+                  <span class="grow"><b>${goodsText(order)}</b><small>${factsOf(order)}</small></span
                   >${resaleButton(order, reload)}
                 </li>`,
             )}

@@ -5,7 +5,7 @@ export default {
   underWay: '已备货，尚未送达或自提',
   underWayMeans: '顾客收到后计入销售额。',
   returned: '退回的订单',
-  returnedMeans: '顾客已被收取全款。请检查商品，可再次销售的部分会退款给顾客。',
+  returnedMeans: '请检查商品。可再次销售的部分不向顾客收费，已付的会退回。',
   checkGoods: '检查商品',
   whichResaleable: '哪些商品可以再次销售？',
   resaleMeans: '勾选的商品会退款给顾客，并从您的销售额中扣除。库存不变。只能提交一次。',
