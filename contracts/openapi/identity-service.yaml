@@ -2506,8 +2506,8 @@ components:
       enum: [platform, chain, fleet]
     Role:
       type: string
-      description: 'A role, which determines the operations that its holder may call.'
-      enum: [platform, chain, store, fleet, courier, resident, keeper, crew, plant, agent, device, operator, service]
+      description: 'A role, which determines the operations that its holder may call. The party of a `worker` is a home service, as `resource:ID`.'
+      enum: [platform, chain, store, fleet, courier, resident, keeper, worker, crew, plant, agent, device, operator, service]
     SubjectKind:
       type: string
       description: Whether the subject is an API client or a user.

@@ -1409,7 +1409,7 @@ components:
         datacontenttype: {type: string, enum: [application/json], description: Media type of `data`.}
         dataschema: {type: string, format: uri, description: URL of the JSON Schema of `data`. It needs no authentication.}
         data: {type: object, additionalProperties: true, description: 'The event payload, in the schema of its type.'}
-        actor: {type: string, description: 'The role, never the person, whose action caused the event: `resident`, `agent`, `platform`, `chain`, `store`, `fleet`, `courier`, `keeper`, `crew`, `plant`, `device` or `operator`, or `system` for a deadline, a rule or a provider. More may be added. Absent if it is unknown, as in events of earlier releases.'}
+        actor: {type: string, description: 'The role, never the person, whose action caused the event: `resident`, `agent`, `platform`, `chain`, `store`, `fleet`, `courier`, `keeper`, `worker`, `crew`, `plant`, `device` or `operator`, or `system` for a deadline, a rule or a provider. More may be added. Absent if it is unknown, as in events of earlier releases.'}
         test: {type: boolean, description: 'Present, and true, only if the event belongs to a test order.'}
         reference: {type: string, description: "The `reference` with which the receiving platform placed the order. Present in the events of that order, its delivery and its locker cell, and for no other party."}
     EventPage:

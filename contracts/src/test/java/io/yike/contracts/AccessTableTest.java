@@ -24,6 +24,7 @@ class AccessTableTest {
             "courier",
             "resident",
             "keeper",
+            "worker",
             "crew",
             "plant",
             "agent",

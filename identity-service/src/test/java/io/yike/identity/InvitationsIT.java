@@ -289,6 +289,23 @@ class InvitationsIT {
     }
 
     @Test
+    void givesAWorkerOnlyHerService() throws ParseException {
+        IdentityFixtures.User user = new IdentityFixtures(api).user();
+        String service = IdentityFixtures.someParty("resource");
+        String page = page(invite(Map.of("role", "worker", "party", service)));
+        OAuthClient browser = browser();
+        browser.submit(
+                "/login?next=" + URLEncoder.encode(page, StandardCharsets.UTF_8),
+                form(user.username(), IdentityFixtures.PASSWORD));
+
+        var accepted = browser.submit(page, Map.of("asUser", "yes"));
+
+        assertThat(OAuthClient.location(accepted)).isEqualTo("/session/start?to=/keeper/");
+        assertThat(token(user.username()).claim("roles")).isEqualTo(List.of("worker"));
+        assertThat(token(user.username()).claim("parties")).isEqualTo(List.of(service));
+    }
+
+    @Test
     void leadsToNoOtherSiteAfterTheLogin() {
         var loggedIn = browser()
                 .submit(

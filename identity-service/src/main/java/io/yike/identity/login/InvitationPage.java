@@ -180,6 +180,7 @@ final class InvitationPage extends OncePerRequestFilter {
                     case CHAIN -> "/store/";
                     case COURIER -> "/courier/?welcome";
                     case KEEPER -> "/keeper/?welcome";
+                    case WORKER -> "/keeper/";
                     case CREW -> "/crew/";
                     case RESIDENT, AGENT -> "/resident/";
                     case PLATFORM -> "/developer/";

@@ -77,6 +77,7 @@ public final class AccessTable {
         COURIER,
         RESIDENT,
         KEEPER,
+        WORKER,
         CREW,
         PLANT,
         AGENT,

@@ -85,10 +85,17 @@ public record Caller(String subject, String clientId, Set<Role> roles, Set<Party
         return roles.stream()
                 .filter(role -> roles.size() == 1
                         || role == Role.OPERATOR
-                        || idsOf(role == Role.KEEPER ? "facility" : role.claim()).stream()
-                                .anyMatch(text::contains))
+                        || idsOf(partyKindOf(role)).stream().anyMatch(text::contains))
                 .min(Comparator.comparing((Role role) -> role == Role.RESIDENT)
                         .thenComparing(Comparator.naturalOrder()));
+    }
+
+    private static String partyKindOf(Role role) {
+        return switch (role) {
+            case KEEPER -> "facility";
+            case WORKER -> "resource";
+            default -> role.claim();
+        };
     }
 
     /// Requires at least one of the roles.

@@ -13,6 +13,8 @@ public enum Role {
     COURIER,
     RESIDENT,
     KEEPER,
+    /// Makes the visits of one home service. The party is `resource:ID`.
+    WORKER,
     CREW,
     PLANT,
     AGENT,
