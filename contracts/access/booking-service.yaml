@@ -136,13 +136,13 @@ booking-service:
     own: {resident: books for themselves, keeper: books at their facility for a resident who consented}
     any: {agent: 'books for a resident who consented; the consent is recorded'}
   listBookings:
-    own: {resident: is the owner, keeper: manages the facility, agent: has a mandate from the resident}
+    own: {resident: is the owner, keeper: manages the facility, agent: has a mandate from the resident, worker: works for the service}
     any: {operator: settles disputes}
   getBooking:
-    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident, worker: works for the service}
     any: {operator: settles disputes, service: writes the confirmation email}
   confirmBooking:
-    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
+    own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident, worker: is the assigned worker and takes cash}
   createBookingCheckout:
     own: {resident: is the owner, keeper: manages the facility, agent: created the booking or has a mandate from the resident}
   listBookingCheckouts:
@@ -223,16 +223,20 @@ booking-service:
   openDoor:
     own: {resident: is the owner, keeper: manages the facility}
   handOut:
-    own: {keeper: manages the facility}
+    own: {keeper: manages the facility, worker: is the assigned worker}
     any: {operator: covers for an absent keeper}
   departForVisit:
-    own: {keeper: works for the facility}
-  getVisitAddress:
-    own: {resident: is the owner, keeper: is the assigned worker; each read is audit-logged, agent: created the booking or has a mandate from the resident}
-  reportVisitAbsence:
-    own: {keeper: is the assigned worker}
-  takeBack:
+    own: {keeper: works for the facility, worker: works for the service}
+  listFreeSubstitutes:
     own: {keeper: manages the facility}
+  sendSubstitute:
+    own: {keeper: manages the facility}
+  getVisitAddress:
+    own: {resident: is the owner, keeper: is the assigned worker; each read is audit-logged, agent: created the booking or has a mandate from the resident, worker: is the assigned worker; each read is audit-logged}
+  reportVisitAbsence:
+    own: {keeper: is the assigned worker, worker: is the assigned worker}
+  takeBack:
+    own: {keeper: manages the facility, worker: is the assigned worker}
     any: {operator: covers for an absent keeper}
   listBorrowers:
     own: {keeper: manages the facility}

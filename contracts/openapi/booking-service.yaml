@@ -76,6 +76,8 @@ tags:
     description: Access codes, locks, hand-out and return.
   - name: Visits
     description: A worker's steps of a service at the resident's home.
+  - name: Substitutes
+    description: Sending a colleague to a visit.
   - name: BookingLookups
     description: Finding a booking by its code.
   - name: Residents
@@ -1680,7 +1682,7 @@ paths:
       operationId: listBookings
       summary: List bookings, newest first
       description: |-
-        Returns a resident's own bookings, those at a keeper's facilities, those of residents who gave an agent a mandate, or all bookings for an operator. For a keeper's daily list, query from midnight to midnight; `residentName` and `deskCode` identify the resident at the desk.
+        Returns a resident's own bookings, those at a keeper's facilities, the visits of a worker's service, those of residents who gave an agent a mandate, or all bookings for an operator. For a keeper's daily list, query from midnight to midnight; `residentName` and `deskCode` identify the resident at the desk.
       parameters:
         - {name: state, in: query, required: false, description: Filters by state., schema: {$ref: '#/components/schemas/BookingState'}}
         - {name: facilityId, in: query, required: false, description: Filters by facility., schema: {type: string, format: uuid}}
@@ -1768,7 +1770,7 @@ paths:
       description: |-
         A booking with a price requires a payment. Its fee and deposit are authorised asynchronously; until then the booking stays `held`, with `payments` in progress. If the payment is declined, another can be tried until the hold expires. Repeating the request on a confirmed or requested booking returns the same response. Confirmation by a keeper includes approval, and only a keeper can accept cash. After a change of time was refused, there is nothing to approve until a change is requested again (`booking_not_requested`).
         With `payment.checkout`, the payments stay `pending` until a checkout is paid or the hold expires. Confirming with another method before that replaces them.
-        Where the booking has `canPayAtCounter`, `payAtCounter` confirms the booking unpaid, and `dueAtCounter` of the booking is its fee plus its deposit. The keeper records the cash by confirming again with the method `cash`. Until then the booking has no access code, cannot be handed out, and is cancelled free of charge.
+        Where the booking has `canPayAtCounter`, `payAtCounter` confirms the booking unpaid, and `dueAtCounter` of the booking is its fee plus its deposit. The keeper, or a visit's assigned worker, records the cash by confirming again with the method `cash`. Until then the booking has no access code, cannot be handed out, and is cancelled free of charge.
       requestBody:
         required: false
         content:
@@ -2674,7 +2676,7 @@ paths:
       operationId: departForVisit
       summary: Record a worker's departure for a visit
       description: |-
-        Assigns the calling keeper as the worker of a confirmed visit, from three hours before its start, and notifies the resident. Until the arrival, a colleague's departure replaces the worker, and moving the start clears the worker. Repeating the request changes nothing. A booking that is not a visit gives 404.
+        Assigns the caller, a keeper or a worker of the visit's service, as the worker of a confirmed visit, from three hours before its start, and notifies the resident. Until the arrival, a colleague's departure replaces the worker, and moving the start clears the worker. Repeating the request changes nothing. A booking that is not a visit gives 404.
       requestBody:
         required: true
         content:
@@ -2697,6 +2699,69 @@ paths:
         '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
         '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
         '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+  /v1/bookings/{bookingId}/visit/substitute:
+    parameters:
+      - {$ref: '#/components/parameters/BookingId'}
+    get:
+      tags: [Substitutes]
+      operationId: listFreeSubstitutes
+      summary: List the colleagues who could take a visit
+      description: For the facility's keepers. It reserves nothing. A booking that is not a visit gives 404.
+      responses:
+        '200':
+          description: The home services that could take it now.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FreeSubstitutes'}
+              example: {resourceIds: [01937f40-0000-7000-8000-0000000000a2]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
+    post:
+      tags: [Substitutes]
+      operationId: sendSubstitute
+      summary: Send a substitute to a visit
+      description: |-
+        For the facility's keepers. Gives a confirmed visit to another home service of the facility, which must reach the address and be free then. The booking keeps its ID, time, series, address, fee and payments. Its former worker loses the address. The resident is notified once, and can cancel each changed date for free. Repeating the request changes nothing.
+        With `restOfSeries`, each later date is tried too. The request fails only if all dates are refused, with the reason of the first.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewSubstitution'}
+            example: {resourceId: 01937f40-0000-7000-8000-0000000000a2, restOfSeries: true}
+      responses:
+        '200':
+          description: The substitute has at least one of the dates.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Substitution'}
+              example: {dates: [{bookingId: 01937f40-0000-7000-8000-0000000000c1, start: '2026-11-26T10:00:00Z'}, {bookingId: 01937f40-0000-7000-8000-0000000000c2, start: '2026-12-03T10:00:00Z', refused: taken}]}
+        '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
+        '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
+        '403': {$ref: 'common.yaml#/components/responses/Forbidden'}
+        '404': {$ref: 'common.yaml#/components/responses/NotFound'}
+        '409':
+          description: |-
+            `taken`: the substitute has another visit then, or is on the way from one. `booking_not_confirmed`, `booking_begun`, `booking_ended`: the visit must be confirmed, and not started.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:taken', title: The resource is already booked at that time, status: 409, code: taken}
+        '413': {$ref: 'common.yaml#/components/responses/BodyTooLarge'}
+        '415': {$ref: 'common.yaml#/components/responses/UnsupportedMediaType'}
+        '422':
+          description: |-
+            `resource_unknown`: it is no home service of the facility. `outside_visit_area`: `visit.distanceMetres` is beyond its radius. `closed`, `blacked_out`: it does not work then. `resource_retired`, `group_required`, `too_many_people`.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example: {type: 'urn:yike:problem:outside_visit_area', title: The address is outside the area of the service, status: 422, code: outside_visit_area}
+        '429': {$ref: 'common.yaml#/components/responses/TooManyRequests'}
+        '503': {$ref: 'common.yaml#/components/responses/Unavailable'}
   /v1/bookings/{bookingId}/visit/address:
     parameters:
       - {$ref: '#/components/parameters/BookingId'}
@@ -2705,7 +2770,7 @@ paths:
       operationId: getVisitAddress
       summary: Read a visit's address and phone number
       description: |-
-        The resident and their agent can read them until they are deleted, `yike.booking.keeps-visits` after the end. The assigned worker can read them from the departure until the booking ends, and at most two hours past its booked end. Other keepers get 404. Each read by a worker or an agent is audit-logged, and appears in the resident's data export.
+        The resident and their agent can read them until they are deleted, `yike.booking.keeps-visits` after the end. The assigned worker can read them from the departure until the booking ends, and at most two hours past its booked end. Other workers and keepers get 404. Each read by a worker or an agent is audit-logged, and appears in the resident's data export.
       responses:
         '200':
           description: The address.
@@ -4634,6 +4699,13 @@ components:
       pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$'
       description: Local time in the facility's time zone. If an opening period's end is not after its start, it ends on the next day.
       example: '08:00'
+    WorkingHours:
+      type: object
+      additionalProperties: false
+      description: The hours of a home service. It can be booked only when its facility is open too. Narrowing them ends bookings, if `cancelsAtMost` allows that.
+      required: [weekly]
+      properties:
+        weekly: {type: array, maxItems: 84, items: {$ref: '#/components/schemas/WeeklyOpening'}, description: The regular periods. A day without a period is a day off.}
     WeeklyOpening:
       type: object
       additionalProperties: false
@@ -4867,6 +4939,7 @@ components:
         blackouts: {type: array, maxItems: 100, description: Periods in which the resource cannot be booked., items: {$ref: '#/components/schemas/TimeWindow'}}
         pricing: {$ref: '#/components/schemas/Pricing'}
         lockId: {$ref: '#/components/schemas/LockId'}
+        hours: {$ref: '#/components/schemas/WorkingHours'}
     ResourceEdit:
       type: object
       additionalProperties: false
@@ -4886,6 +4959,7 @@ components:
         blackouts: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/TimeWindow'}, description: Periods in which the resource cannot be booked.}
         pricing: {$ref: '#/components/schemas/Pricing'}
         lockId: {$ref: '#/components/schemas/LockId'}
+        hours: {$ref: '#/components/schemas/WorkingHours'}
         retired: {type: boolean, default: false, description: 'Whether the resource is out of service and takes no new bookings. Retiring cancels its upcoming bookings free of charge, if `cancelsAtMost` allows that. Default: false.'}
     Resource:
       type: object
@@ -4910,6 +4984,7 @@ components:
         blackouts: {type: array, items: {$ref: '#/components/schemas/TimeWindow'}, description: Periods in which the resource cannot be booked.}
         pricing: {$ref: '#/components/schemas/Pricing'}
         lockId: {$ref: '#/components/schemas/LockId'}
+        hours: {$ref: '#/components/schemas/WorkingHours'}
         retired: {type: boolean, description: Whether the resource is out of service and takes no new bookings.}
         units: {type: array, description: The units of an item resource., items: {$ref: '#/components/schemas/Unit'}}
         parts: {type: array, description: The rooms that are direct parts of this room., items: {type: string, format: uuid}}
@@ -5074,6 +5149,32 @@ components:
         needsCode: {type: boolean, description: 'True if the worker needs the resident''s access code to record the arrival: the resident booked and paid online, and the visit has not started. Default: false.'}
         unpaidNoShow: {type: boolean, description: 'True for a `no_show` whose fee was never paid. Reviving it needs `cashReceived`. Default: false.'}
         workerAbsent: {type: boolean, description: 'True if the booking was cancelled for free because no worker came in time. Default: false.'}
+        bookedResourceId: {type: string, format: uuid, description: 'The service that the resident booked, if the office has sent a substitute since. Its prices still apply, and cancelling is free.'}
+        lastDateAt: {type: string, format: date-time, description: The start of the last date of the visit's series. Absent without a series.}
+    FreeSubstitutes:
+      type: object
+      required: [resourceIds]
+      properties:
+        resourceIds: {type: array, items: {type: string, format: uuid}, description: 'The home services, ordered by name.'}
+    NewSubstitution:
+      type: object
+      additionalProperties: false
+      required: [resourceId]
+      properties:
+        resourceId: {type: string, format: uuid, description: The home service that takes the visit.}
+        restOfSeries: {type: boolean, description: 'Whether it also takes the later dates of the series. Default: false.'}
+    Substitution:
+      type: object
+      required: [dates]
+      properties:
+        dates: {type: array, items: {$ref: '#/components/schemas/SubstitutedDate'}, description: 'The dates that were tried, earliest first.'}
+    SubstitutedDate:
+      type: object
+      required: [bookingId, start]
+      properties:
+        bookingId: {type: string, format: uuid, description: The visit.}
+        start: {type: string, format: date-time, description: Its start.}
+        refused: {type: string, description: The problem code that says why the date keeps its worker. Absent if the substitute has it.}
     VisitDeparture:
       type: object
       additionalProperties: false

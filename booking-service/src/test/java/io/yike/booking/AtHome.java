@@ -3,11 +3,15 @@ package io.yike.booking;
 import static io.yike.booking.TestFacility.yuan;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
+import io.yike.kit.testing.Tokens;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -44,12 +48,53 @@ abstract class AtHome extends AtTheDesk {
         return service;
     }
 
+    /// Adds a named worker, who is like the cleaner apart from the change.
+    UUID namedWorker(String name, Consumer<Map<String, Object>> change) {
+        Map<String, Object> service = cleaningService();
+        service.put("name", name);
+        change.accept(service);
+        UUID id = facility.create(service);
+        facility.unit(id, name);
+        return id;
+    }
+
+    ApiClient workerOf(UUID service) {
+        return api.as(Tokens.caller(Role.WORKER, "resource:" + service));
+    }
+
+    ApiResponse substitute(UUID id, UUID service) {
+        return keeper.post(path(id) + "/visit/substitute", Map.of("resourceId", service));
+    }
+
+    ApiResponse edit(UUID service, Map<String, Object> change) {
+        String path = "/v1/resources/" + service;
+        ApiResponse read = keeper.get(path);
+        Map<String, Object> edit = new HashMap<>(
+                Map.of("name", read.text("/name"), "rules", read.json().path("rules")));
+        edit.putAll(change);
+        return keeper.withHeader("If-Match", read.header("ETag")).put(path, edit);
+    }
+
     Map<String, Object> request(double from, double to) {
         Map<String, Object> home = TestFacility.home(address);
         home.putAll(Map.of("phone", PHONE, "note", note));
         Map<String, Object> request = TestFacility.booking(hours(from), hours(to), cleaning);
         request.put("visit", home);
         return request;
+    }
+
+    Map<String, Object> requestFor(UUID service, double from, double to) {
+        Map<String, Object> request = request(from, to);
+        request.put("lines", List.of(Map.of("resourceId", service)));
+        return request;
+    }
+
+    /// Books for Ann, who pays the worker.
+    UUID visitOf(UUID service, double from, double to) {
+        UUID id = UUID.fromString(
+                ok(asAnn.post("/v1/bookings", requestFor(service, from, to))).text("/bookingId"));
+        ok(asAnn.post(path(id) + "/confirm", Map.of("payAtCounter", true)));
+        return id;
     }
 
     UUID held(double from, double to) {

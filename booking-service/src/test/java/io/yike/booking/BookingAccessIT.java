@@ -177,6 +177,7 @@ class BookingAccessIT extends WithFakeProviders {
         borrowers(walk);
         loans(walk);
         visits(walk);
+        workers(walk);
         access(walk);
         longLists(walk);
         walk.on("findBookingsByCode")
@@ -928,9 +929,55 @@ class BookingAccessIT extends WithFakeProviders {
         });
     }
 
-    /// Returns the path of a visit that was due 16 minutes ago, and for which the keeper left in time.
+    private void workers(AccessWalk walk) {
+        Map<String, BiFunction<OwnersCall, String, OwnersCall>> calls = Map.of(
+                "listBookings",
+                        (call, path) ->
+                                call.get("/v1/bookings?limit=200").shows(path.substring(path.lastIndexOf('/') + 1)),
+                "getBooking", OwnersCall::get,
+                "confirmBooking",
+                        (call, path) -> call.post(path + "/confirm", Map.of("payment", Map.of("method", "cash"))),
+                "departForVisit", (call, path) -> call.post(path + "/visit/departure", Map.of()),
+                "getVisitAddress", (call, path) -> call.get(path + "/visit/address"),
+                "reportVisitAbsence", (call, path) -> call.post(path + "/visit/absence"),
+                "handOut", (call, path) -> call.post(path + "/hand-out", Map.of()),
+                "takeBack",
+                        (call, path) -> {
+                            String unitId = api.as(Tokens.operator())
+                                    .post(path + "/hand-out", Map.of())
+                                    .text("/lines/0/units/0/unitId");
+                            return call.post(
+                                    path + "/take-back",
+                                    Map.of("units", List.of(Map.of("unitId", unitId, "condition", "good"))));
+                        });
+        calls.forEach((operation, call) -> walk.on(operation).as(Role.WORKER, () -> {
+            TestFacility facility = TestFacility.open(api);
+            UUID bath = facility.create(TestFacility.homeService("Bath"));
+            Caller worker = Tokens.caller(Role.WORKER, "resource:" + bath);
+            return call.apply(by(worker), visitWithWorker(facility, bath, worker));
+        }));
+        walk.on("listFreeSubstitutes").as(Role.KEEPER, () -> {
+            TestFacility facility = TestFacility.open(api);
+            AccessWalk.severalTimes(
+                    row -> facility.unit(facility.create(TestFacility.homeService("Zhou")), "Zhou " + row));
+            return by(facility.keeper).get(visitWithWorker(facility) + "/substitute");
+        });
+        walk.on("sendSubstitute").as(Role.KEEPER, () -> {
+            TestFacility facility = TestFacility.open(api);
+            UUID zhou = facility.create(TestFacility.homeService("Zhou"));
+            facility.unit(zhou, "Zhou");
+            return by(facility.keeper)
+                    .post(visitWithWorker(facility) + "/substitute", Map.of("resourceId", zhou))
+                    .naming("resourceId", TestFacility.open(api).create(TestFacility.homeService("Other")));
+        });
+    }
+
     private String visitWithWorker(TestFacility facility) {
-        UUID bath = facility.create(TestFacility.homeService("Bath"));
+        return visitWithWorker(facility, facility.create(TestFacility.homeService("Bath")), facility.keeper) + "/visit";
+    }
+
+    /// Returns the path of a booking that was due 16 minutes ago, and for which the worker left in time.
+    private String visitWithWorker(TestFacility facility, UUID bath, Caller worker) {
         facility.unit(bath, "1");
         Instant due = clock.instant().truncatedTo(ChronoUnit.MINUTES).minus(Duration.ofMinutes(13));
         Map<String, Object> request = TestFacility.booking(due, due.plus(Duration.ofHours(1)), bath);
@@ -946,9 +993,9 @@ class BookingAccessIT extends WithFakeProviders {
         ApiClient keeper = api.as(facility.keeper);
         String path = "/v1/bookings/" + keeper.post("/v1/bookings", request).text("/bookingId");
         keeper.post(path + "/confirm");
-        keeper.post(path + "/visit/departure", Map.of());
+        api.as(worker).post(path + "/visit/departure", Map.of());
         clock.advance(Duration.ofMinutes(3));
-        return path + "/visit";
+        return path;
     }
 
     private void access(AccessWalk walk) {

@@ -50,7 +50,11 @@ public class FindFreeTimes {
     /// Returns the hours, rules and blackouts that limit a resource's times, without its bookings.
     public TimeConstraints terms(Facility facility, Resource resource) {
         return new TimeConstraints(
-                facility.zone(), facility.hours(), resource.profile().rules(), resources.blackouts(resource.id()));
+                facility.zone(),
+                facility.hours(),
+                resource.profile().rules(),
+                resources.blackouts(resource.id()),
+                resource.profile().hours());
     }
 
     /// Like [#terms(Facility, Resource)], without a query.
@@ -58,7 +62,11 @@ public class FindFreeTimes {
     /// @param related the resource's parent rooms and parts, by id; those that are missing here are ignored
     public static TimeConstraints terms(Facility facility, Resource resource, Map<UUID, Resource> related) {
         return new TimeConstraints(
-                facility.zone(), facility.hours(), resource.profile().rules(), blackouts(resource, related));
+                facility.zone(),
+                facility.hours(),
+                resource.profile().rules(),
+                blackouts(resource, related),
+                resource.profile().hours());
     }
 
     /// Returns the spans in which this quantity of the resource can be booked, earliest first.

@@ -11,12 +11,10 @@ import io.yike.kit.time.Holidays;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import java.sql.SQLException;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,7 +173,7 @@ public class Facilities {
         columns.put("lat", facility.lat());
         columns.put("lng", facility.lng());
         columns.put("zone", facility.zone().getId());
-        columns.put("week", week(facility.hours()));
+        columns.put("week", Ranges.week(facility.hours()));
         columns.put("followsHolidays", facility.hours().holidays().followed());
         columns.put("perWeek", facility.limits().perWeek());
         CoolDown coolDown = facility.limits().coolDown();
@@ -185,15 +183,6 @@ public class Facilities {
         columns.put("retired", facility.retired());
         columns.put("version", facility.version());
         return columns;
-    }
-
-    private static String week(OpeningHours hours) {
-        return array(hours.weekly().entrySet().stream()
-                .flatMap(day -> Ranges.minutes(day.getValue(), firstMinuteOf(day.getKey()))));
-    }
-
-    private static int firstMinuteOf(DayOfWeek day) {
-        return (day.getValue() - 1) * Opening.MINUTES_PER_DAY;
     }
 
     private static Facility facility(Row row) throws SQLException {
@@ -209,7 +198,7 @@ public class Facilities {
                 row.real("lng"),
                 ZoneId.of(row.text("zone")),
                 new OpeningHours(
-                        weekly(row.text("hours")),
+                        Ranges.weekly(row.text("hours")),
                         special.stream().collect(Collectors.toMap(SpecialDay::date, SpecialDay::openings)),
                         new Holidays(row.flag("follows_holidays"), CityHolidays.parse(row.text("holiday_dates")))),
                 special.stream()
@@ -233,14 +222,6 @@ public class Facilities {
                                 Duration.ofDays(row.integer("no_shows_within_days")),
                                 Duration.ofDays(row.integer("cool_down_days"))),
                 row.flag("overdue_blocks"));
-    }
-
-    private static Map<DayOfWeek, List<Opening>> weekly(String week) {
-        Map<DayOfWeek, List<Opening>> weekly = new EnumMap<>(DayOfWeek.class);
-        for (DayOfWeek day : DayOfWeek.values()) {
-            weekly.put(day, Ranges.openings(week, firstMinuteOf(day)));
-        }
-        return weekly;
     }
 
     /// A date with its own opening hours.

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Creates and edits rooms and items. An edit changes existing bookings only if it blocks their time or retires the
+/// Creates and edits rooms and items. An edit changes existing bookings only if it closes their time or retires the
 /// resource.
 @Component
 public class ManageResources {
@@ -160,7 +160,10 @@ public class ManageResources {
                 previous.createdAt());
         boolean isSaved;
         boolean endsBookings = retired && !previous.retired();
-        if (profile.blackouts().equals(previous.profile().blackouts()) && !endsBookings) {
+        boolean keepsTimes = profile.blackouts().equals(previous.profile().blackouts())
+                && (profile.hours() == null
+                        || profile.hours().equals(previous.profile().hours()));
+        if (keepsTimes && !endsBookings) {
             waitingListOffers.lockForOffers(previous.facilityId());
             isSaved = resources.save(edited);
         } else {

@@ -2,14 +2,18 @@ package io.yike.booking.facilities;
 
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.time.Opening;
+import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
 import java.sql.SQLException;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -71,6 +75,26 @@ public final class Ranges {
                         opening[0],
                         opening[1] > Opening.MINUTES_PER_DAY ? opening[1] - Opening.MINUTES_PER_DAY : opening[1]))
                 .toList();
+    }
+
+    /// Formats weekly hours as a SQL parameter that is cast to `int4range[]`, in minutes from Monday.
+    static String week(OpeningHours hours) {
+        return hours.weekly().entrySet().stream()
+                .flatMap(day -> minutes(day.getValue(), firstMinuteOf(day.getKey())))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    /// Parses what [#week] has formatted.
+    static Map<DayOfWeek, List<Opening>> weekly(String week) {
+        Map<DayOfWeek, List<Opening>> weekly = new EnumMap<>(DayOfWeek.class);
+        for (DayOfWeek day : DayOfWeek.values()) {
+            weekly.put(day, openings(week, firstMinuteOf(day)));
+        }
+        return weekly;
+    }
+
+    private static int firstMinuteOf(DayOfWeek day) {
+        return (day.getValue() - 1) * Opening.MINUTES_PER_DAY;
     }
 
     private static int minute(@Nullable String text) {

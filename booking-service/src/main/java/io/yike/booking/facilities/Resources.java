@@ -14,6 +14,7 @@ import io.yike.booking.facilities.domain.Unit;
 import io.yike.booking.facilities.domain.UnitStatus;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.json.StoredJson;
+import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
@@ -43,7 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class Resources {
 
     private static final String COLUMNS = """
-            select resource.*, rates::text as rate_list, blackouts::text as blackout_list,
+            select resource.*, rates::text as rate_list, blackouts::text as blackout_list, open_week::text as hours,
                 resource.retired or (select facility.retired from facility where facility.id = facility_id) as is_retired,
                 array(select part.id from resource part
                     where resource.kind = 'room' and part.parent_id = resource.id order by part.id) as part_ids,
@@ -170,14 +171,16 @@ public class Resources {
                             buffer_after_minutes, no_show_minutes, capacity, groups, per_week, kept_group,
                             kept_percent, kept_hours, approval_hours, overnight, currency, fee_per_booking, fee_per_hour,
                             deposit, refund_hours, refund_percents, lock_id, blackouts, retired, version, created_at,
-                            second_name, details, second_details, picture, per_resident, self_service, visit_metres)
+                            second_name, details, second_details, picture, per_resident, self_service, visit_metres,
+                            open_week)
                         values (:loanDays, :renewals,
                             :id, :facilityId, :kind, :parentId, :categories, :photoNames, :rates::jsonb, :name, :features, :photos, :photoIds, :step, :min, :max, :lead,
                             :horizonDays, :bufferBefore, :bufferAfter, :noShow, :capacity, :groups,
                             :perWeek, :keptGroup, :keptPercent, :keptHours, :approvalHours, :overnight, :currency,
                             :feePerBooking, :feePerHour, :deposit, :refundHours, :refundPercents, :lockId,
                             :blackouts::tstzmultirange, :retired, :version, :createdAt,
-                            :secondName, :details, :secondDetails, :picture, :perResident, :selfService, :visitMetres)
+                            :secondName, :details, :secondDetails, :picture, :perResident, :selfService, :visitMetres,
+                            :week::int4range[])
                         """)
                 .params(columns(resource))
                 .param("facilityId", resource.facilityId())
@@ -248,7 +251,7 @@ public class Resources {
                             parent_id = :parentId, categories = :categories, photo_names = :photoNames, rates = :rates::jsonb,
                             second_name = :secondName, details = :details, second_details = :secondDetails,
                             picture = :picture, per_resident = :perResident, self_service = :selfService,
-                            visit_metres = :visitMetres
+                            visit_metres = :visitMetres, open_week = :week::int4range[]
                         where id = :id and version = :version - 1
                         """).params(columns(edited)).update() == 1;
     }
@@ -308,6 +311,8 @@ public class Resources {
         columns.put(
                 "refundPercents", refunds.stream().map(Pricing.Refund::percent).toArray(Integer[]::new));
         columns.put("lockId", profile.lockId());
+        OpeningHours hours = profile.hours();
+        columns.put("week", hours == null ? null : Ranges.week(hours));
         columns.put("blackouts", Ranges.multirange(profile.blackouts()));
         columns.put("retired", resource.retired());
         columns.put("version", resource.version());
@@ -335,7 +340,10 @@ public class Resources {
                         rules(row),
                         Ranges.spans(row.text("blackout_list")),
                         pricing(row),
-                        row.findText("lock_id").orElse(null)),
+                        row.findText("lock_id").orElse(null),
+                        row.findText("hours")
+                                .map(week -> new OpeningHours(Ranges.weekly(week), Map.of()))
+                                .orElse(null)),
                 row.flag("is_retired"),
                 units(row),
                 row.uuids("part_ids"),

@@ -27,6 +27,7 @@ import io.yike.booking.reserving.domain.BookingRefusal.Taken;
 import io.yike.booking.reserving.domain.BookingState;
 import io.yike.booking.reserving.domain.Charges;
 import io.yike.booking.reserving.domain.Decision;
+import io.yike.booking.reserving.domain.FairUse;
 import io.yike.booking.visits.Visits;
 import io.yike.booking.visits.domain.Destination;
 import io.yike.booking.visits.domain.Visit;
@@ -70,6 +71,7 @@ public class Book {
     private final Clock clock;
     private final Visits visits;
     private final Loans loans;
+    private final Substitutions substitutions;
 
     Book(
             Facilities facilities,
@@ -85,7 +87,9 @@ public class Book {
             Ids ids,
             Clock clock,
             Visits visits,
-            Loans loans) {
+            Loans loans,
+            Substitutions substitutions) {
+        this.substitutions = substitutions;
         this.facilities = facilities;
         this.resources = resources;
         this.bookings = bookings;
@@ -258,7 +262,8 @@ public class Book {
         usage.lock(booking.facilityId(), booking.residentId());
         LockedUnits lockedUnits = claimUnits.lock(resolved.lines());
         Optional<BookingRefusal> violation = findClosure(resolved, to)
-                .or(() -> findFairUseViolation(resolved, lockedUnits, booking.residentId(), to, booking.id()));
+                .or(() -> findFairUseViolation(resolved, lockedUnits, booking.residentId(), to, booking.id()))
+                .or(() -> byStaff ? Optional.empty() : findBookedLimit(booking, resolved, to));
         if (violation.isPresent()) {
             return violation;
         }
@@ -278,6 +283,19 @@ public class Book {
                 .map(line ->
                         new RequestedResource(resources.find(line.resourceId()).orElseThrow(), line.quantity()))
                 .toList();
+    }
+
+    /// Returns the lines whose prices and limits apply. A substitute changes neither.
+    ///
+    /// @param lines the booking's current ones
+    List<RequestedResource> asBooked(Booking booking, List<RequestedResource> lines) {
+        UUID bookedId = substitutions.bookedResources(List.of(booking)).get(booking.id());
+        return bookedId == null
+                ? lines
+                : lines.stream()
+                        .map(line ->
+                                new RequestedResource(resources.find(bookedId).orElseThrow(), line.quantity()))
+                        .toList();
     }
 
     /// Returns what the booking's price depends on.
@@ -363,6 +381,21 @@ public class Book {
                 .map(FairUseViolated::new);
     }
 
+    /// A visit with a substitute still counts against the weekly limit of the service that was booked.
+    private Optional<BookingRefusal> findBookedLimit(Booking booking, ResolvedRequest resolved, Span to) {
+        Resource booked = asBooked(booking, resolved.lines()).getFirst().resource();
+        Integer perWeek = booked.profile().rules().perWeek();
+        Span week = FairUse.week(to.start(), resolved.facility().zone());
+        return perWeek == null || !booking.isVisit()
+                ? Optional.empty()
+                : FairUse.checkWeeklyLimit(
+                                usage.count(
+                                        booking.residentId(), booking.facilityId(), booked.id(), week, booking.id()),
+                                perWeek,
+                                week)
+                        .map(FairUseViolated::new);
+    }
+
     private List<Span> nextFreeTimes(ResolvedRequest resolved, Span span, @Nullable UUID ignoredBookingId) {
         return findFreeTimes.nextFreeTimes(
                 resolved.facility(),
@@ -384,7 +417,7 @@ public class Book {
         return Optional.empty();
     }
 
-    private static Optional<LineRefusal> findRefusal(RequestedResource wanted, int people, Set<String> groups) {
+    static Optional<LineRefusal> findRefusal(RequestedResource wanted, int people, Set<String> groups) {
         Resource resource = wanted.resource();
 
         if (resource.retired()) {

@@ -1,5 +1,6 @@
 package io.yike.booking.reserving;
 
+import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.locks.LockCode;
 import io.yike.booking.payments.Purpose;
 import io.yike.booking.payments.RefundParts;
@@ -23,8 +24,10 @@ import io.yike.kit.wire.WireValues;
 import io.yike.payments.Money;
 import io.yike.payments.ledger.Journal;
 import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -102,23 +105,39 @@ public class BookingNotices {
 
     /// Publishes that the facility of a locked booking has moved. The new version also updates calendars.
     void publishNewPlace(UUID bookingId, boolean followsInSeries) {
+        publishChanged(bookingId, event -> event.newPlace(true).followsInSeries(followsInSeries ? true : null));
+    }
+
+    private void publishChanged(UUID bookingId, UnaryOperator<BookingChanged> details) {
         Booking booking = bookings.incrementVersion(bookingId);
         outbox.append(new OutgoingEvent(
                 BookingChanged.TYPE,
                 bookingId.toString(),
                 booking.version(),
-                new BookingChanged(
-                                bookingId,
-                                booking.facilityId(),
-                                booking.residentId(),
-                                clock.instant(),
-                                booking.span().start(),
-                                booking.span().end(),
-                                booking.lines().stream()
-                                        .map(line -> new BookedLine(line.resourceId(), line.quantity()))
-                                        .toList())
-                        .newPlace(true)
-                        .followsInSeries(followsInSeries ? true : null)));
+                details.apply(new BookingChanged(
+                        bookingId,
+                        booking.facilityId(),
+                        booking.residentId(),
+                        clock.instant(),
+                        booking.span().start(),
+                        booking.span().end(),
+                        booking.lines().stream()
+                                .map(line -> new BookedLine(line.resourceId(), line.quantity()))
+                                .toList()))));
+    }
+
+    /// Publishes that these locked visits have a substitute. The first event speaks for all of them.
+    void publishWorkerChanged(List<UUID> bookingIds, Resource.Profile substitute) {
+        for (UUID bookingId : bookingIds) {
+            boolean isFirst = bookingId.equals(bookingIds.getFirst());
+            publishChanged(
+                    bookingId,
+                    event -> event.reason(BookingChanged.Reason.WORKER_CHANGED)
+                            .workerName(substitute.name())
+                            .workerSecondName(substitute.description().secondName())
+                            .laterDates(isFirst && bookingIds.size() > 1 ? Long.valueOf(bookingIds.size() - 1L) : null)
+                            .followsInSeries(isFirst ? null : true));
+        }
     }
 
     void publishDueSoon(UUID bookingId) {

@@ -17,9 +17,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -29,9 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Repository
 public class Bookings {
 
-    /// Selects the bookings of any of the residents or at any of the facilities. Each null field matches all bookings.
+    /// Selects the bookings of any of the residents, facilities or home services. Each null field matches all bookings.
     ///
-    /// @param unrestricted ignores `residents` and `facilities`
+    /// @param unrestricted ignores `residents`, `facilities` and `services`
     /// @param state the state's API value
     /// @param facilityId only bookings at this facility
     /// @param from only bookings that end after this time
@@ -42,6 +44,7 @@ public class Bookings {
             boolean unrestricted,
             Set<UUID> residents,
             Set<UUID> facilities,
+            Set<UUID> services,
             @Nullable String state,
             @Nullable UUID facilityId,
             @Nullable Instant from,
@@ -55,6 +58,14 @@ public class Bookings {
             select *, lower(during) as during_start, upper(during) as during_end,
                 (select json_agg(booking_line order by line) from booking_line where booking_id = booking.id) as lines
             from booking
+            """;
+
+    /// The visits of the home services `:services`. The worker of a retired one keeps only the visit that she has
+    /// begun.
+    private static final String VISIT_OF_SERVICES = """
+            is_visit and exists (select from booking_line line join resource on resource.id = line.resource_id
+                where line.booking_id = booking.id and resource.id = any(:services)
+                    and (not resource.retired or booking.state in ('in_use', 'overdue')))
             """;
 
     private final JdbcClient jdbc;
@@ -106,8 +117,14 @@ public class Bookings {
     ///
     /// @param after the end of the previous page; null for the first page
     public List<Booking> list(Filter filter, @Nullable Cursor after, int limit) {
-        return jdbc.sql(COLUMNS + """
-                        where (:unrestricted or resident_id = any(:residents) or facility_id = any(:facilities))
+        String ofServices = filter.services().isEmpty()
+                ? ""
+                : " or facility_id = any(array(select facility_id from resource where id = any(:services))) and "
+                        + VISIT_OF_SERVICES;
+        return jdbc.sql(COLUMNS
+                        + "where (:unrestricted or resident_id = any(:residents) or facility_id = any(:facilities)"
+                        + ofServices + """
+                        )
                             and (:facilityId::uuid is null or facility_id = :facilityId)
                             and (:residentId::uuid is null or resident_id = :residentId)
                             and (:from::timestamptz is null or upper(during) > :from)
@@ -118,6 +135,7 @@ public class Bookings {
                         order by id desc limit :limit
                         """)
                 .param("unrestricted", filter.unrestricted())
+                .param("services", filter.services().toArray(UUID[]::new))
                 .param("residents", filter.residents().toArray(UUID[]::new))
                 .param("facilities", filter.facilities().toArray(UUID[]::new))
                 .param("state", filter.state())
@@ -203,6 +221,32 @@ public class Bookings {
                 .param("id", seriesId)
                 .query(Row.to(BookingRows::booking))
                 .list();
+    }
+
+    /// Returns when the last date of each series starts, of those that have not been cancelled, refused or expired.
+    public Map<UUID, Instant> lastDatesOfSeries(Collection<UUID> seriesIds) {
+        return seriesIds.isEmpty()
+                ? Map.of()
+                : jdbc
+                        .sql("""
+                select series_id, max(lower(during)) as last_start from booking
+                where series_id = any(:ids) and state not in ('cancelled', 'refused', 'expired') group by series_id
+                """)
+                        .param("ids", seriesIds.toArray(UUID[]::new))
+                        .query(Row.to(row -> Map.entry(row.uuid("series_id"), row.instant("last_start"))))
+                        .list()
+                        .stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// Whether a worker of one of these home services may read the booking.
+    public boolean isVisitOf(UUID bookingId, Set<UUID> serviceIds) {
+        return !serviceIds.isEmpty()
+                && jdbc.sql("select exists (select from booking where id = :id and " + VISIT_OF_SERVICES + ")")
+                        .param("id", bookingId)
+                        .param("services", serviceIds.toArray(UUID[]::new))
+                        .query(Boolean.class)
+                        .single();
     }
 
     /// A new booking with the steps that it has taken, the first of which holds or offers it.

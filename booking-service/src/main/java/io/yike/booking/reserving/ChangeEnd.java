@@ -156,7 +156,7 @@ public class ChangeEnd {
     /// Returns the price of the time until a later end, or empty if it costs nothing.
     public Optional<Money> extraFee(Booking booking, List<RequestedResource> lines, Instant end) {
         return book.extraFee(
-                linesInUse(booking, lines),
+                book.asBooked(booking, linesInUse(booking, lines)),
                 new Span(booking.span().start(), bookings.paidUntil(booking.id())),
                 new Span(booking.span().start(), end),
                 facilities.find(booking.facilityId()).orElseThrow().zone(),

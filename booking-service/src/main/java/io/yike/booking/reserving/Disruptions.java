@@ -65,7 +65,7 @@ public class Disruptions {
     }
 
     /// Whether the resident may cancel, move or miss the booking for free: its unit is unavailable, the keeper chose
-    /// its time, its facility has moved, or its resource or facility is retired.
+    /// its time or a substitute, its facility has moved, or its resource or facility is retired.
     boolean isDisrupted(UUID bookingId) {
         return !disrupted(List.of(bookingId)).isEmpty();
     }
@@ -75,7 +75,8 @@ public class Disruptions {
         Set<UUID> disrupted = new HashSet<>(movedByKeeper(bookingIds));
         disrupted.addAll(jdbc.sql("""
                         select booking.id from booking join facility on facility.id = booking.facility_id
-                        where booking.id = any(:ids) and (booking.delayed or booking.relocated or facility.retired or exists (
+                        where booking.id = any(:ids) and (booking.delayed or booking.relocated or facility.retired
+                            or booking.booked_resource_id is not null or exists (
                             select from booking_line line join resource on resource.id = line.resource_id
                             where line.booking_id = booking.id and resource.retired))
                         """)

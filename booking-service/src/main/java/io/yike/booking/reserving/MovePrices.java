@@ -96,7 +96,7 @@ public class MovePrices {
         Span currentTime = booking.findConfirmedTime().orElse(booking.span());
         int currentMinutes = minutes(currentTime, zone);
         int newMinutes = minutes(to, zone);
-        List<RequestedResource> lines = book.requestedLines(booking);
+        List<RequestedResource> lines = book.asBooked(booking, book.requestedLines(booking));
         Set<String> groups = facilities.groupsOf(booking.facilityId(), booking.residentId());
         IntFunction<Charges> tariff = tariffFrom(LocalDateTime.ofInstant(currentTime.start(), zone), lines, groups);
         IntFunction<Charges> newTariff = tariffFrom(LocalDateTime.ofInstant(to.start(), zone), lines, groups);

@@ -47,7 +47,8 @@ public class ResidentUsage {
                             and state not in ('cancelled', 'expired', 'refused') and id is distinct from :except
                             and (:resourceId::uuid is null or exists (
                                 select from booking_line line
-                                where line.booking_id = booking.id and line.resource_id = :resourceId))
+                                where line.booking_id = booking.id
+                            and coalesce(booking.booked_resource_id, line.resource_id) = :resourceId))
                         """)
                 .param("residentId", residentId)
                 .param("facilityId", facilityId)
@@ -76,7 +77,7 @@ public class ResidentUsage {
         return jdbc.sql("""
                         select lower(during) as began from booking
                         where resident_id = :residentId and facility_id = :facilityId and (state = 'no_show' or given_up_late)
-                            and lower(during) > :since and imposed is distinct from during
+                            and lower(during) > :since and imposed is distinct from during and booked_resource_id is null
                             and not exists (
                                 select from booking_correction where booking_id = booking.id and kind = 'no_show_excused')
                         order by 1 desc

@@ -337,6 +337,18 @@ class MessageTextsTest {
     }
 
     @Test
+    void aSubstituteIsAnnouncedByNameAndOnceForASeries() throws IOException {
+        assertThat(read(Moment.BOOKING_CHANGED, Map.of("reason", "worker_changed", "workerName", "Zhou"))
+                        .map(each -> each.key() + " " + each.place()))
+                .contains("booking.changed.worker_changed Zhou");
+        assertThat(read(Moment.BOOKING_CHANGED, Map.of("reason", "worker_changed", "laterDates", 3))
+                        .map(Notification::key))
+                .contains("booking.changed.worker_changed_later");
+        assertThat(read(Moment.BOOKING_CHANGED, Map.of("reason", "worker_changed", "followsInSeries", true)))
+                .isEmpty();
+    }
+
+    @Test
     void aNewPlaceIsAnnouncedOnceForASeries() throws IOException {
         assertThat(read(Moment.BOOKING_CHANGED, Map.of("newPlace", true)).map(Notification::key))
                 .contains("booking.changed.new_place");

@@ -24,9 +24,7 @@ final class SlotFinder {
         this.within = within;
         this.rules = constraints.rules();
         this.steps = StartTimeGrid.of(constraints);
-        this.openings = constraints
-                .hours()
-                .openings(rules.overnight() ? within.widened(Duration.ZERO, A_MINUTE) : within, constraints.zone());
+        this.openings = constraints.openings(rules.overnight() ? within.widened(Duration.ZERO, A_MINUTE) : within);
     }
 
     /// Returns the periods that a booking may cover: the opening periods, or the whole span for overnight resources.

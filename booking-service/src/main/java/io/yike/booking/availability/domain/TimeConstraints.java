@@ -7,16 +7,33 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The hours, rules and blackouts that decide whether a resource may be booked at a time, apart from other bookings.
 ///
 /// @param blackouts the blackout periods of the resource, of its parent rooms and of its parts
-public record TimeConstraints(ZoneId zone, OpeningHours hours, Rules rules, List<Span> blackouts) {
+/// @param ownHours the resource's, within the facility's `hours`; null for none
+public record TimeConstraints(
+        ZoneId zone,
+        OpeningHours hours,
+        Rules rules,
+        List<Span> blackouts,
+        @Nullable OpeningHours ownHours) {
 
     private static final Duration A_MINUTE = Duration.ofMinutes(1);
 
     public TimeConstraints {
         blackouts = List.copyOf(blackouts);
+    }
+
+    public TimeConstraints(ZoneId zone, OpeningHours hours, Rules rules, List<Span> blackouts) {
+        this(zone, hours, rules, blackouts, null);
+    }
+
+    /// Returns the periods within a span in which both the facility and the resource are open.
+    List<Span> openings(Span within) {
+        List<Span> open = hours.openings(within, zone);
+        return ownHours == null ? open : Span.intersection(open, ownHours.openings(within, zone));
     }
 
     /// Whether the span lies in the opening hours and outside all blackouts.
@@ -28,17 +45,16 @@ public record TimeConstraints(ZoneId zone, OpeningHours hours, Rules rules, List
     /// and may end exactly at opening or closing time.
     boolean isOpen(Span span) {
         if (!rules.overnight()) {
-            return hours.openings(span, zone).stream().anyMatch(open -> open.contains(span));
+            return openings(span).stream().anyMatch(open -> open.contains(span));
         }
         Span begin = new Span(span.start(), span.start().plus(A_MINUTE));
-        return hours.openings(begin, zone).stream()
-                        .anyMatch(open -> open.start().equals(span.start()))
+        return openings(begin).stream().anyMatch(open -> open.start().equals(span.start()))
                 && isOpenForReturn(span.end());
     }
 
     /// Whether the facility is open at this time, or just opens or closes.
     public boolean isOpenForReturn(Instant at) {
-        return hours.openings(new Span(at.minus(A_MINUTE), at.plus(A_MINUTE)), zone).stream()
+        return openings(new Span(at.minus(A_MINUTE), at.plus(A_MINUTE))).stream()
                 .anyMatch(open -> open.touches(at));
     }
 

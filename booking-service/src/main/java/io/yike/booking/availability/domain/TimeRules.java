@@ -89,7 +89,8 @@ public final class TimeRules {
         return findClosure(constraints, span);
     }
 
-    private static Optional<TimeRefusal> findClosure(TimeConstraints constraints, Span span) {
+    /// Returns why the span is not within the hours, or is blocked.
+    public static Optional<TimeRefusal> findClosure(TimeConstraints constraints, Span span) {
         if (!constraints.isOpen(span)) {
             return Optional.of(TimeRefusal.CLOSED);
         }

@@ -11,6 +11,7 @@ import io.yike.booking.facilities.domain.Resource;
 import io.yike.booking.facilities.domain.Resource.Profile;
 import io.yike.booking.facilities.domain.Rules;
 import io.yike.booking.facilities.wire.PricingWire;
+import io.yike.booking.facilities.wire.WeeklyHoursWire;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.model.CoolDownJson;
 import io.yike.contracts.booking.model.DayOpeningJson;
@@ -26,6 +27,7 @@ import io.yike.contracts.booking.model.ResourceKindJson;
 import io.yike.contracts.booking.model.RulesJson;
 import io.yike.contracts.booking.model.SpecialDayJson;
 import io.yike.contracts.booking.model.WeeklyOpeningJson;
+import io.yike.contracts.booking.model.WorkingHoursJson;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.kit.time.Holidays;
@@ -41,7 +43,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,25 +131,16 @@ final class FacilityWire {
     }
 
     private static OpeningHours hours(HoursJson wire) {
-        Map<DayOfWeek, List<Opening>> weekly = new EnumMap<>(DayOfWeek.class);
-        List<WeeklyOpeningJson> week = wire.getWeekly();
-        for (int i = 0; i < week.size(); i++) {
-            WeeklyOpeningJson opening = week.get(i);
-            weekly.computeIfAbsent(
-                            WireValues.constant(
-                                    DayOfWeek.class, opening.getDay().getValue()),
-                            _ -> new ArrayList<>())
-                    .add(opening(opening.getFrom(), opening.getTo(), "hours.weekly[" + i + "]"));
-        }
+        Map<DayOfWeek, List<Opening>> weekly = WeeklyHoursWire.weekly(wire.getWeekly());
         Map<LocalDate, List<Opening>> exceptions = new HashMap<>();
         for (int i = 0; i < wire.getExceptions().size(); i++) {
             var day = wire.getExceptions().get(i);
             String field = "hours.exceptions[" + i + "]";
             List<Opening> openings = day.getOpenings().stream()
-                    .map(opening -> opening(opening.getFrom(), opening.getTo(), field))
+                    .map(opening -> WeeklyHoursWire.opening(opening.getFrom(), opening.getTo(), field))
                     .toList();
             if (exceptions.put(day.getDate(), openings) != null) {
-                throw hoursInvalid(field);
+                throw WeeklyHoursWire.invalid(field);
             }
         }
         return new OpeningHours(weekly, exceptions);
@@ -167,19 +159,6 @@ final class FacilityWire {
             }
         }
         return occasions;
-    }
-
-    /// Parses an opening period. A closing time that is not after the opening time is on the next day.
-    private static Opening opening(String from, String to, String field) {
-        int opens = WireValues.minute(from);
-        if (opens == Opening.MINUTES_PER_DAY) {
-            throw hoursInvalid(field);
-        }
-        return new Opening(opens, WireValues.minute(to));
-    }
-
-    private static RuntimeException hoursInvalid(String field) {
-        return Refusals.unprocessable("hours_invalid", "The opening hours are not valid", field);
     }
 
     static FacilityJson facility(Facility facility) {
@@ -202,15 +181,7 @@ final class FacilityWire {
 
     private static HoursJson hours(Facility facility) {
         OpeningHours hours = facility.hours();
-        List<WeeklyOpeningJson> weekly = new ArrayList<>();
-        for (DayOfWeek day : DayOfWeek.values()) {
-            for (Opening opening : hours.weekly().getOrDefault(day, List.of())) {
-                weekly.add(new WeeklyOpeningJson(
-                        WeeklyOpeningJson.DayEnum.fromValue(WireValues.wireValue(day)),
-                        WireValues.clock(opening.opensMinute()),
-                        WireValues.clock(opening.closesMinute())));
-            }
-        }
+        List<WeeklyOpeningJson> weekly = WeeklyHoursWire.weekly(hours);
         Holidays holidays = hours.holidays();
         return new HoursJson(
                         weekly,
@@ -256,7 +227,8 @@ final class FacilityWire {
                         facility.loanDefaults()),
                 wire.getBlackouts(),
                 PricingWire.pricing(wire.getPricing()),
-                wire.getLockId());
+                wire.getLockId(),
+                wire.getHours());
     }
 
     static Profile profile(ResourceEditJson wire, Kind kind, Profile current) {
@@ -283,7 +255,8 @@ final class FacilityWire {
                         current.rules().loan()),
                 wire.getBlackouts(),
                 PricingWire.pricing(wire.getPricing()),
-                wire.getLockId());
+                wire.getLockId(),
+                wire.getHours());
     }
 
     private static Profile profile(
@@ -295,7 +268,8 @@ final class FacilityWire {
             Rules rules,
             @Nullable List<TimeWindowJson> blackouts,
             @Nullable Pricing pricing,
-            @Nullable String lockId) {
+            @Nullable String lockId,
+            @Nullable WorkingHoursJson hours) {
 
         if (!rules.areConsistent()) {
             throw Refusals.unprocessable("rules_invalid", "The rules contradict each other", "rules.maxMinutes");
@@ -318,7 +292,8 @@ final class FacilityWire {
                 rules,
                 spans,
                 pricing,
-                lockId);
+                lockId,
+                hours == null ? null : new OpeningHours(WeeklyHoursWire.weekly(hours.getWeekly()), Map.of()));
     }
 
     /// Returns the parent room after an edit, in which null keeps it and an empty text removes it.

@@ -13,6 +13,7 @@ final class HomeServiceChecks {
 
     static void checkNew(Kind kind, Profile profile) {
         if (profile.rules().visitMetres() == null) {
+            refuseHours(profile);
             return;
         }
         if (!profile.features().contains(Resource.VISIT)) {
@@ -34,6 +35,13 @@ final class HomeServiceChecks {
             checkNew(previous.kind(), profile);
         } else {
             refuseIf(profile.rules().visitMetres() != null, "rules.visitMetres");
+            refuseHours(profile);
+        }
+    }
+
+    private static void refuseHours(Profile profile) {
+        if (profile.hours() != null) {
+            throw Refusals.unprocessable("hours_invalid", "Only a home service has hours of its own", "hours");
         }
     }
 

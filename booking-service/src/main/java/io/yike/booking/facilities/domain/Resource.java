@@ -1,5 +1,6 @@
 package io.yike.booking.facilities.domain;
 
+import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
 import java.time.Instant;
 import java.util.List;
@@ -71,6 +72,7 @@ public record Resource(
     /// @param blackouts the periods in which it cannot be booked
     /// @param pricing null if it is free
     /// @param lockId the lock's id at the lock provider; null if there is no lock, or the lock calls this service
+    /// @param hours the weekly hours of a home service, within its facility's; null for all of those
     public record Profile(
             String name,
             Description description,
@@ -80,7 +82,8 @@ public record Resource(
             Rules rules,
             List<Span> blackouts,
             @Nullable Pricing pricing,
-            @Nullable String lockId) {
+            @Nullable String lockId,
+            @Nullable OpeningHours hours) {
 
         public Profile {
             features = List.copyOf(features);
@@ -91,12 +94,13 @@ public record Resource(
 
         /// Returns the profile of a free resource without a description.
         public static Profile named(String name, Rules rules) {
-            return new Profile(name, Description.NONE, List.of(), List.of(), List.of(), rules, List.of(), null, null);
+            return new Profile(
+                    name, Description.NONE, List.of(), List.of(), List.of(), rules, List.of(), null, null, null);
         }
 
         public Profile with(Description newDescription, Rules newRules, @Nullable Pricing newPricing) {
             return new Profile(
-                    name, newDescription, features, photos, photoIds, newRules, blackouts, newPricing, lockId);
+                    name, newDescription, features, photos, photoIds, newRules, blackouts, newPricing, lockId, hours);
         }
     }
 }

@@ -17,9 +17,11 @@ import io.yike.contracts.booking.model.RulesJson;
 import io.yike.contracts.booking.model.UnitHolderJson;
 import io.yike.contracts.booking.model.UnitJson;
 import io.yike.contracts.booking.model.UnitStatusJson;
+import io.yike.contracts.booking.model.WorkingHoursJson;
 import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
+import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import java.time.Clock;
@@ -64,6 +66,7 @@ public class ResourceWire {
     private ResourceJson resource(Resource resource, Map<UUID, UnitStatus> statuses) {
         Profile profile = resource.profile();
         boolean isGuest = Guests.isGuest();
+        OpeningHours hours = profile.hours();
         return new ResourceJson(
                         resource.id(),
                         resource.facilityId(),
@@ -88,6 +91,7 @@ public class ResourceWire {
                 .photoNames(isGuest ? null : nullIfEmpty(profile.description().photoNames()))
                 .photoIds(profile.photoIds())
                 .pricing(PricingWire.pricing(profile.pricing()))
+                .hours(hours == null ? null : new WorkingHoursJson(WeeklyHoursWire.weekly(hours)))
                 .lockId(isGuest ? null : profile.lockId());
     }
 

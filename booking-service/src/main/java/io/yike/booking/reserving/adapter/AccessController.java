@@ -11,10 +11,12 @@ import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.desk.AttendVisit;
 import io.yike.booking.reserving.desk.HandOutUnits;
 import io.yike.booking.reserving.desk.TakeBackUnits;
+import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.doors.OpenDoor;
 import io.yike.booking.reserving.doors.OpenDoor.CodeResult;
 import io.yike.booking.reserving.doors.OpenDoor.RemoteResult;
 import io.yike.booking.reserving.doors.ReadAccessCode;
+import io.yike.booking.visits.domain.VisitRefusal;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.api.AccessApi;
 import io.yike.contracts.booking.model.AccessCodeJson;
@@ -219,7 +221,7 @@ class AccessController implements AccessApi {
 
     @Override
     public ResponseEntity<BookingJson> handOut(UUID bookingId, HandOutJson named) {
-        boolean isVisit = access.forStaff(bookingId).isVisit();
+        boolean isVisit = access.forWorkerOr(access::forStaff, bookingId).isVisit();
         Caller caller = currentCaller.get();
         var request = new HandOutUnits.Request(
                 Objects.requireNonNullElse(named.getUnits(), List.of()),
@@ -235,10 +237,20 @@ class AccessController implements AccessApi {
 
     @Override
     public ResponseEntity<BookingJson> takeBack(UUID bookingId, TakeBackJson back) {
-        access.forStaff(bookingId);
+        Booking booking = access.forWorkerOr(access::forStaff, bookingId);
+        boolean isWorker = !access.isStaff(booking);
+        if (isWorker && !attendVisit.isAssigned(bookingId, currentCaller.get().subject())) {
+            throw VisitWire.refused(new VisitRefusal.NotTheWorker());
+        }
+        // A worker only finishes. A damaged or lost unit would take her service off the market.
+        List<Claims.Return> returns = back.getUnits().stream()
+                .map(unit -> isWorker
+                        ? new Claims.Return(unit.getUnitId(), Condition.GOOD, List.of(), null, false)
+                        : returned(unit))
+                .toList();
         return ResponseEntity.ok(wire.wire(BookingProblems.bookingOrThrow(takeBackUnits.takeBack(
                 bookingId,
-                back.getUnits().stream().map(AccessController::returned).toList(),
+                returns,
                 currentCaller.get().subject(),
                 WireValues.instantOrNull("happenedAt", back.getHappenedAt())))));
     }

@@ -5,18 +5,22 @@ import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.wire.Refusals;
 import io.yike.contracts.booking.model.ConsentJson;
 import io.yike.contracts.booking.model.NewBookingJson;
+import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.mandates.Mandates;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// Decides who may read and change a booking: its resident, the facility's keeper, the agent who booked it, and agents
-/// with the resident's mandate.
+/// Decides who may read and change a booking: its resident, the facility's keeper, the agent who booked it, agents
+/// with the resident's mandate, and the workers of a visit's service.
 @Component
 class BookingAccess {
 
@@ -96,6 +100,34 @@ class BookingAccess {
     Booking forStaff(UUID bookingId) {
         currentCaller.get().require(Role.KEEPER, Role.OPERATOR);
         return bookings.find(bookingId).filter(this::isStaff).orElseThrow(Refusals::notFound);
+    }
+
+    /// Returns the booking if the caller is a worker of its home service, or else what the other rule returns.
+    Booking forWorkerOr(Function<UUID, Booking> otherRule, UUID bookingId) {
+        Caller caller = currentCaller.get();
+        if (bookings.isVisitOf(bookingId, servicesOf(caller))) {
+            return bookings.find(bookingId).orElseThrow();
+        }
+        try {
+            return otherRule.apply(bookingId);
+        } catch (ProblemException refusal) {
+            // A worker's role permits the operation, so a colleague's visit is unknown rather than forbidden.
+            throw caller.has(Role.WORKER) && refusal.problem().status() == HttpStatus.FORBIDDEN.value()
+                    ? Refusals.notFound()
+                    : refusal;
+        }
+    }
+
+    /// Whether a caller who got the booking from [#forWorkerOr] has only a worker's rights to it.
+    boolean isOnlyWorker(Booking booking) {
+        return servicesOf(currentCaller.get())
+                        .contains(booking.lines().getFirst().resourceId())
+                && !isStaff(booking)
+                && !isResidentOrAgent(booking);
+    }
+
+    static Set<UUID> servicesOf(Caller caller) {
+        return BookingRequests.partyIds(caller, Role.WORKER, "resource");
     }
 
     /// Whether the caller is the keeper of the booking's facility, or an operator.

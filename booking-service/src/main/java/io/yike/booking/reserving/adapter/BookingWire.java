@@ -3,10 +3,12 @@ package io.yike.booking.reserving.adapter;
 import io.yike.booking.payments.Method;
 import io.yike.booking.payments.Payment;
 import io.yike.booking.payments.RefundParts;
+import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.Claims;
 import io.yike.booking.reserving.CounterPayments;
 import io.yike.booking.reserving.Disruptions;
 import io.yike.booking.reserving.Loans;
+import io.yike.booking.reserving.Substitutions;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState.Cancelled;
 import io.yike.booking.reserving.domain.BookingState.Confirmed;
@@ -44,8 +46,10 @@ import io.yike.payments.PaymentState;
 import io.yike.payments.paidfirst.CheckoutRefunds;
 import io.yike.payments.paidfirst.RefundTotals;
 import io.yike.payments.steps.Payments;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -64,6 +68,8 @@ class BookingWire {
     private final Visits visits;
     private final CurrentCaller currentCaller;
     private final Loans loans;
+    private final Substitutions substitutions;
+    private final Bookings stored;
 
     BookingWire(
             Disruptions disruptions,
@@ -73,7 +79,11 @@ class BookingWire {
             CheckoutRefunds checkoutRefunds,
             Visits visits,
             CurrentCaller currentCaller,
-            Loans loans) {
+            Loans loans,
+            Substitutions substitutions,
+            Bookings stored) {
+        this.substitutions = substitutions;
+        this.stored = stored;
         this.disruptions = disruptions;
         this.claims = claims;
         this.payments = payments;
@@ -109,6 +119,12 @@ class BookingWire {
         Set<UUID> byDays = loans.byDays(bookings.stream().map(Booking::id).toList());
         Map<UUID, Visit> atHome = visits.of(
                 bookings.stream().filter(Booking::isVisit).map(Booking::id).toList());
+        Map<UUID, UUID> booked = substitutions.bookedResources(bookings);
+        Map<UUID, Instant> lastDates = stored.lastDatesOfSeries(bookings.stream()
+                .filter(Booking::isVisit)
+                .map(Booking::seriesId)
+                .filter(Objects::nonNull)
+                .toList());
         return bookings.stream()
                 .map(booking -> wire(
                                 booking,
@@ -122,10 +138,16 @@ class BookingWire {
                         .visit(
                                 booking.isVisit()
                                         ? VisitWire.visit(
-                                                booking,
-                                                atHome.get(booking.id()),
-                                                paid.getOrDefault(booking.id(), List.of()),
-                                                currentCaller.get().subject())
+                                                        booking,
+                                                        atHome.get(booking.id()),
+                                                        paid.getOrDefault(booking.id(), List.of()),
+                                                        currentCaller.get().subject())
+                                                .bookedResourceId(booked.get(booking.id()))
+                                                .lastDateAt(
+                                                        booking.seriesId() == null
+                                                                ? null
+                                                                : WireValues.timeOrNull(
+                                                                        lastDates.get(booking.seriesId())))
                                         : null))
                 .toList();
     }

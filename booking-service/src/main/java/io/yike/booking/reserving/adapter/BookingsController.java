@@ -7,6 +7,9 @@ import io.yike.booking.reserving.CancelBooking;
 import io.yike.booking.reserving.ChangeBooking;
 import io.yike.booking.reserving.ConfirmBooking;
 import io.yike.booking.reserving.MoveBooking;
+import io.yike.booking.reserving.desk.AttendVisit;
+import io.yike.booking.reserving.domain.Booking;
+import io.yike.booking.reserving.domain.BookingRefusal;
 import io.yike.booking.reserving.domain.KeeperRefusal;
 import io.yike.contracts.booking.api.BookingsApi;
 import io.yike.contracts.booking.model.BookingJson;
@@ -50,6 +53,7 @@ class BookingsController implements BookingsApi {
     private final BookingWire wire;
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
+    private final AttendVisit attendVisit;
 
     BookingsController(
             Book book,
@@ -62,7 +66,9 @@ class BookingsController implements BookingsApi {
             BookingAccess access,
             BookingWire wire,
             Idempotency idempotency,
-            CurrentCaller currentCaller) {
+            CurrentCaller currentCaller,
+            AttendVisit attendVisit) {
+        this.attendVisit = attendVisit;
         this.book = book;
         this.confirmBooking = confirmBooking;
         this.moveBooking = moveBooking;
@@ -99,11 +105,12 @@ class BookingsController implements BookingsApi {
             Integer limit,
             @Nullable Boolean open) {
         Caller caller = mandates.listingFor(residentId, currentCaller.get());
-        caller.require(Role.RESIDENT, Role.KEEPER, Role.OPERATOR);
+        caller.require(Role.RESIDENT, Role.KEEPER, Role.WORKER, Role.OPERATOR);
         Bookings.Filter filter = new Bookings.Filter(
                 caller.has(Role.OPERATOR),
                 BookingRequests.partyIds(caller, Role.RESIDENT, "resident"),
                 BookingRequests.partyIds(caller, Role.KEEPER, "facility"),
+                BookingAccess.servicesOf(caller),
                 state == null ? null : state.getValue(),
                 facilityId,
                 WireValues.instantOrNull("from", from),
@@ -119,7 +126,7 @@ class BookingsController implements BookingsApi {
 
     @Override
     public ResponseEntity<BookingJson> getBooking(UUID bookingId) {
-        return ResponseEntity.ok(wire.wire(access.forReader(bookingId)));
+        return ResponseEntity.ok(wire.wire(access.forWorkerOr(access::forReader, bookingId)));
     }
 
     @Override
@@ -138,8 +145,16 @@ class BookingsController implements BookingsApi {
 
     @Override
     public ResponseEntity<BookingJson> confirmBooking(UUID bookingId, @Nullable ConfirmationJson confirmation) {
-        boolean byKeeper = access.isKeeper(access.forOwnerOrAgent(bookingId));
+        Booking booking = access.forWorkerOr(access::forOwnerOrAgent, bookingId);
         ConfirmBooking.PaymentChoice paymentChoice = paymentChoice(confirmation);
+        if (access.isOnlyWorker(booking)) {
+            if (paymentChoice == null || paymentChoice.method() != Method.CASH) {
+                throw BookingProblems.refused(BookingRefusal.PaymentRefusal.PAYMENT_METHOD_NOT_OFFERED);
+            }
+            return ResponseEntity.ok(wire.wire(BookingProblems.bookingOrThrow(
+                    attendVisit.takeCash(bookingId, currentCaller.get().subject()))));
+        }
+        boolean byKeeper = access.isKeeper(booking);
         return ResponseEntity.ok(wire.wire(BookingProblems.bookingOrThrow(
                 isPaidLater(confirmation)
                         ? confirmBooking.confirmUnpaid(bookingId, byKeeper)

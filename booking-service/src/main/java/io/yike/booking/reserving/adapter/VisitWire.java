@@ -89,6 +89,9 @@ final class VisitWire {
                         "The address is outside the area of the service",
                         new FieldProblem("visit.point", "distance_metres", String.valueOf(distance)),
                         new FieldProblem("visit.point", "visit_metres", String.valueOf(radius))));
+            case VisitRefusal.SubstituteOutsideArea() ->
+                Refusals.unprocessable(
+                        "outside_visit_area", "The address is outside the area of the service", "resourceId");
             case VisitRefusal.TooEarly(var allowedFrom) ->
                 new ProblemException(Problem.conflict(
                         "too_early",

@@ -48,14 +48,14 @@ class VisitsController implements VisitsApi {
 
     @Override
     public ResponseEntity<BookingJson> departForVisit(UUID bookingId, VisitDepartureJson departure) {
-        access.forKeeper(bookingId);
+        access.forWorkerOr(access::forKeeper, bookingId);
         return ResponseEntity.ok(wire.wire(BookingProblems.bookingOrThrow(attendVisit.depart(
                 bookingId, currentCaller.get().subject(), Stripped.optional(departure.getWorkerName())))));
     }
 
     @Override
     public ResponseEntity<VisitAddressJson> getVisitAddress(UUID bookingId) {
-        Booking booking = access.forOwnerOrAgent(bookingId);
+        Booking booking = access.forWorkerOr(access::forOwnerOrAgent, bookingId);
         Caller caller = currentCaller.get();
         Visit visit = (access.isResidentOrAgent(booking)
                         ? visits.find(bookingId)
@@ -69,7 +69,7 @@ class VisitsController implements VisitsApi {
 
     @Override
     public ResponseEntity<BookingJson> reportVisitAbsence(UUID bookingId) {
-        access.forKeeper(bookingId);
+        access.forWorkerOr(access::forKeeper, bookingId);
         return ResponseEntity.ok(wire.wire(BookingProblems.bookingOrThrow(
                 attendVisit.reportAbsence(bookingId, currentCaller.get().subject()))));
     }

@@ -7,6 +7,7 @@ import io.yike.booking.reserving.BookingNotices;
 import io.yike.booking.reserving.Bookings;
 import io.yike.booking.reserving.ChangeBooking;
 import io.yike.booking.reserving.ChangeBooking.Cause;
+import io.yike.booking.reserving.ConfirmBooking;
 import io.yike.booking.reserving.Disruptions;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingRefusal;
@@ -41,6 +42,7 @@ public class AttendVisit {
     private final Payments<Payment> payments;
     private final BookingNotices notices;
     private final Clock clock;
+    private final ConfirmBooking confirmBooking;
 
     AttendVisit(
             Bookings bookings,
@@ -51,7 +53,9 @@ public class AttendVisit {
             AccessCodes codes,
             Payments<Payment> payments,
             BookingNotices notices,
-            Clock clock) {
+            Clock clock,
+            ConfirmBooking confirmBooking) {
+        this.confirmBooking = confirmBooking;
         this.bookings = bookings;
         this.disruptions = disruptions;
         this.visits = visits;
@@ -63,7 +67,7 @@ public class AttendVisit {
         this.clock = clock;
     }
 
-    /// Assigns a keeper as the worker, in place of any colleague, and notifies the resident.
+    /// Assigns the caller as the worker, in place of any colleague, and notifies the resident.
     @Transactional
     public Optional<Decision> depart(UUID bookingId, String subject, @Nullable String name) {
         return locked(bookingId, (booking, visit) -> {
@@ -78,6 +82,28 @@ public class AttendVisit {
                         return new Decision.Ignored(bookings.find(bookingId).orElseThrow());
                     });
         });
+    }
+
+    /// Records the cash that the assigned worker has received. It approves no booking and no move.
+    @Transactional
+    public Optional<Decision> takeCash(UUID bookingId, String subject) {
+        return locked(bookingId, (booking, visit) -> {
+            if (!visit.isAssignedTo(subject)) {
+                return denied(new VisitRefusal.NotTheWorker());
+            }
+            return booking.state() instanceof BookingState.Requested
+                    ? new Decision.Denied(StateRefusal.BOOKING_NOT_CONFIRMED)
+                    : confirmBooking
+                            .confirm(bookingId, new ConfirmBooking.PaymentChoice(Method.CASH, ""), true)
+                            .orElseThrow();
+        });
+    }
+
+    /// Whether this login has left for the visit, and has not been replaced.
+    public boolean isAssigned(UUID bookingId, String subject) {
+        return visits.find(bookingId)
+                .filter(visit -> visit.isAssignedTo(subject))
+                .isPresent();
     }
 
     /// Starts the visit. A wrong code is counted, so the caller must commit a refusal too.
@@ -117,7 +143,7 @@ public class AttendVisit {
         });
     }
 
-    /// Returns the booking's visit if this keeper may read its address now.
+    /// Returns the booking's visit if this worker may read its address now.
     public Optional<Visit> findForWorker(Booking booking, String subject) {
         boolean isUnderWay = !(booking.state() instanceof BookingState.Ended)
                 && clock.instant().isBefore(Visit.addressUntil(booking.span()));

@@ -18,6 +18,9 @@ public sealed interface VisitRefusal {
     /// The caller has not departed, or a colleague has replaced them.
     record NotTheWorker() implements VisitRefusal {}
 
+    /// Unlike [OutsideArea], it has no distance, because the caller may not know the address.
+    record SubstituteOutsideArea() implements VisitRefusal {}
+
     /// The arrival code is missing or wrong.
     record WrongCode() implements VisitRefusal {}
 

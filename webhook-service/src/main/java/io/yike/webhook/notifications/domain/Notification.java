@@ -94,7 +94,8 @@ public record Notification(
             case ROUND_CLOSED -> text(data, "title");
             case ORDER_READY, ORDER_PICKUP_MOVED -> data.get("placeName") == null ? null : text(data, "placeName");
             case REFUND_DUE -> data.get("storeName") == null ? null : text(data, "storeName");
-            case BOOKING_WORKER_DEPARTED -> data.get("workerName") == null ? null : text(data, "workerName");
+            case BOOKING_WORKER_DEPARTED, BOOKING_CHANGED ->
+                data.get("workerName") == null ? null : text(data, "workerName");
             default -> null;
         };
         Object secondPlace = switch (moment) {
@@ -102,6 +103,7 @@ public record Notification(
             case STORE_OFFER_MADE, REFUND_DUE -> data.get("storeSecondName");
             case CELL_OPENED, CELL_HOLD_EXPIRED -> data.get("facilitySecondName");
             case ROUND_CLOSED -> data.get("secondTitle");
+            case BOOKING_CHANGED -> data.get("workerSecondName");
             case ORDER_READY, ORDER_PICKUP_MOVED -> data.get("placeSecondName");
             default -> null;
         };

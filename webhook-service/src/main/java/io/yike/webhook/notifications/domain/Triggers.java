@@ -91,7 +91,11 @@ final class Triggers {
             case ORDER_RETURNED, STORE_ORDER_RETURNED -> oneOf(data, "reason", "no_courier", "not_collected");
             case BOOKING_REFUSED -> oneOf(data, "reason", "not_decided_in_time");
             case BOOKING_CHANGED ->
-                has(data, "newPlace", "true") ? "new_place" : oneOf(data, "reason", "move_refused", "closed");
+                has(data, "newPlace", "true")
+                        ? "new_place"
+                        : data.get("laterDates") != null
+                                ? "worker_changed_later"
+                                : oneOf(data, "reason", "move_refused", "closed", "worker_changed");
             case BOOKING_REFUNDED -> oneOf(data, "to", "cash", "waived");
             case BOOKING_WORKER_DEPARTED -> data.get("workerName") == null ? "no_name" : null;
             case BOOKING_DELAYED, BOOKING_NO_SHOW -> isVisit(data) ? "visit" : null;

@@ -64,7 +64,7 @@ public final class FieldVisibility {
         // Whether a booking repeats a step of its series.
         allow(EnumSet.of(WHOLE), "followsInSeries newPlace");
         // Whether a booking is a visit to a home, and who comes.
-        allow(EnumSet.of(WHOLE), "visit workerName");
+        allow(EnumSet.of(WHOLE), "visit workerName workerSecondName laterDates");
         // Recycling drop-offs and their credit.
         allow(
                 EnumSet.of(WHOLE),
