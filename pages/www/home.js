@@ -19,7 +19,7 @@ const APPS = /** @type {const} */ ([
   { name: 'store', path: '/store/', icon: 'shop', roles: ['store', 'chain'] },
   { name: 'courier', path: '/courier/', icon: 'scooter', roles: ['courier'] },
   { name: 'fleet', path: '/fleet/', icon: 'people', roles: ['fleet'] },
-  { name: 'keeper', path: '/keeper/', icon: 'key', roles: ['keeper'] },
+  { name: 'keeper', path: '/keeper/', icon: 'key', roles: ['keeper', 'worker'] },
   { name: 'crew', path: '/crew/', icon: 'truck', roles: ['crew'] },
   { name: 'city', path: '/city/', icon: 'city', roles: ['operator'] },
   { name: 'developer', path: '/developer/', icon: 'code', roles: ['platform'] },

@@ -119,13 +119,14 @@ const subject = ({ subjectKind, subjectId }) =>
 /**
  * @param {string} party
  * @param {Role} role the role that a new login gets
+ * @param {{hint?: string, action?: (membership: Membership) => unknown}} [more] `action` stands in each person's row
  */
-export function loginsCard(party, role) {
+export function loginsCard(party, role, { hint, action } = {}) {
   const source = membershipsOfParty(party);
   const found = (source.value ?? []).filter(each => each.role !== 'resident');
   return html`<div class="card">
     <h3>
-      ${texts.whoLogsIn}${role === 'platform' || role === 'chain' ? html`<small>${texts.roles[role]}</small>` : nothing}
+      ${texts.whoLogsIn}${hint || role === 'platform' || role === 'chain' ? html`<small>${hint ?? texts.roles[role]}</small>` : nothing}
     </h3>
     ${
       found.length
@@ -134,7 +135,7 @@ export function loginsCard(party, role) {
               found.slice(0, ROWS),
               each => each.id,
               each =>
-                html`<li>
+                html`<li class=${action ? 'wrap' : ''}>
                   ${icon(each.subjectKind === 'user' ? 'user' : 'key')}
                   ${
                     each.subjectKind === 'user'
@@ -145,6 +146,7 @@ export function loginsCard(party, role) {
                             >${subject(each)?.name ?? '…'}<small class="line">${texts.program}</small></span
                           >${subject(each)?.public === false ? html`<button class="plain" @click=${() => rotateSecret(each.subjectId)}>${texts.newSecret}</button>` : nothing}`
                   }
+                  ${action?.(each) ?? nothing}
                   <button class="plain" @click=${() => endMembership(each, source.reload)}>${texts.endRole}</button>
                 </li>`,
             )}
@@ -171,6 +173,7 @@ function partyRecord(kind, id) {
   if (kind === 'store') return cachedResource(`/v1/stores/${id}`);
   if (kind === 'courier') return cachedResource(`/v1/couriers/${id}`);
   if (kind === 'facility') return cachedResource(`/v1/facilities/${id}`);
+  if (kind === 'resource') return cachedResource(`/v1/resources/${id}`);
   if (kind === 'crew') return cachedResource(`/v1/crews/${id}`);
   if (kind === 'plant') return cachedResource(`/v1/plants/${id}`);
   return cachedResource(`/v1/organisations/${id}`);

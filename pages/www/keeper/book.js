@@ -43,12 +43,13 @@ const iso = (/** @type {number} */ at) => new Date(at).toISOString();
 /**
  * @param {object} booking the first date
  * @param {number} dates
+ * @param {number} weeks between two dates
  */
-async function bookSeries(booking, dates) {
+async function bookSeries(booking, dates, weeks) {
   /** @type {import('../types.js').BookingSeries} */
   const { seriesId, occurrences } = await requestWithRetry('POST', '/v1/booking-series', {
     booking,
-    recurrence: weeklyRule(dates),
+    recurrence: weeklyRule(dates, weeks),
   });
   await requestWithRetry('POST', `/v1/booking-series/${seriesId}/confirm`, { payAtCounter: true });
   const skipped = occurrences.filter(each => each.refused).length;
@@ -110,8 +111,9 @@ const book = (current, slot, answers, freeTimes) =>
         overrideLimits: current.isUnlimited || undefined,
         visit: isVisit ? await current.visit?.read(answers) : undefined,
       };
-      const dates = weeklyCount(current.day, until);
-      if (dates > 1) return bookSeries(request, dates);
+      const weeks = answers.fortnightly ? 2 : 1;
+      const dates = weeklyCount(current.day, until, weeks);
+      if (dates > 1) return bookSeries(request, dates, weeks);
       const { bookingId, charges } = await requestWithRetry('POST', '/v1/bookings', request);
       read(freeTimes).reload();
       const booking = await requestWithRetry(
@@ -272,6 +274,7 @@ export function bookingSheet() {
       ${isHomeService(slot) ? addressFields(current, facilityState.profile.location) : nothing}
       ${formField({ name: 'isUnlimited', label: seriesTexts.override, kind: 'tick' })}
       ${formField({ name: 'until', label: seriesTexts.until, kind: 'date', isOptional: true })}
+      ${formField({ name: 'fortnightly', label: seriesTexts.fortnightly, kind: 'tick' })}
       ${formField({ name: 'by', label: texts.consent, kind: 'choice', options: Object.entries(texts.consents) })}
       <p class="wrong" role="alert">${current.error}</p>
       <button class="go big" ?disabled=${!times || isRunning('care')}>

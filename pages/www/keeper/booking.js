@@ -19,9 +19,10 @@ import {
   settleDeposit,
 } from './actions.js';
 import { isRenewable } from './desk/shelf.js';
-import { bookingOf, facilityState, isToolBooking, goToDayList, bookingLabel } from './facility.js';
+import { bookingOf, facilityState, isToolBooking, goToDayList, bookingLabel, resourceName } from './facility.js';
 import { relativeEnd, spanText } from './times.js';
 import { texts } from './texts.js';
+import { substitutePart } from './visits/substitute.js';
 
 /** @typedef {import('../types.js').Booking} Booking */
 
@@ -79,6 +80,14 @@ export const bookingDetails = booking =>
           ? html`<div>
               <dt>${texts.sign}</dt>
               <dd class="sign">${booking.sign}</dd>
+            </div>`
+          : nothing
+      }
+      ${
+        booking.visit?.bookedResourceId
+          ? html`<div>
+              <dt>${texts.bookedWith}</dt>
+              <dd>${resourceName(booking.visit.bookedResourceId)}</dd>
             </div>`
           : nothing
       }
@@ -368,6 +377,7 @@ export function bookingSheet(id) {
               ><a class="button" href="#/back/${id}">${texts.keepSome}</a>`
           : nothing
       }
+      ${substitutePart(booking)}
       ${booking.state === 'confirmed' ? html`<a class="button" href="#/move/${id}">${texts.move}</a>` : nothing}
       ${isRenewable(booking) ? html`<a class="button" href="#/renew/${id}">${texts.renew}</a>` : nothing}
       <a class="button" href="#/fix/${id}">${texts.wentWrong}</a>

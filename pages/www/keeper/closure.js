@@ -2,6 +2,7 @@
 import { saveOrList } from '../shared/desk/closure.js';
 import { bookingLabel } from './facility.js';
 import { texts } from './texts.js';
+import { substitutePart } from './visits/substitute.js';
 
 /**
  * The page must render `dialogView`.
@@ -9,4 +10,4 @@ import { texts } from './texts.js';
  * @param {string} [title] by default, the question for closed times
  */
 export const saveOrAsk = (save, title = texts.closure.title) =>
-  saveOrList(save, { texts: { ...texts.closure, title }, label: bookingLabel });
+  saveOrList(save, { texts: { ...texts.closure, title }, label: bookingLabel, remedy: substitutePart });

@@ -53,7 +53,7 @@ const timeOf = at =>
  * Whether the booking is a visit for which a worker still has something to do.
  * @param {Booking} booking
  */
-const isOpenVisit = ({ visit, state, end }) =>
+export const isOpenVisit = ({ visit, state, end }) =>
   Boolean(visit) &&
   (['confirmed', 'in_use', 'overdue'].includes(state) ||
     (state === 'no_show' && Boolean(visit?.assignedToCaller) && Date.parse(end) > now()));
@@ -248,7 +248,7 @@ const searchForm = () =>
     })}
   </form>`;
 
-const dayNavigation = () =>
+export const dayNavigation = () =>
   html`<nav class="row days-row" aria-label=${texts.otherDays}>
     <a class="button square" href="#/day/${addDays(facilityState.day, -1)}" aria-label=${texts.dayBefore}
       >${icon('back')}</a

@@ -313,4 +313,5 @@ export default {
   state: 'Status',
   leftOver: 'Left',
   givenOut: 'Recipient and quantity',
+  bookedWith: 'Booked with',
 };

@@ -13,11 +13,15 @@ import { withBookings, withResources } from './merge.js';
 /** @typedef {import('../types.js').Booking} Booking */
 
 const POLL_MS = 5000;
+/** A worker's page loads her few visits whole. */
+const WORKER_POLL_MS = 20_000;
 
 export const facilityState = {
   id: '',
   /** An operator sets the facility up, but handles no bookings. */
   isOperator: false,
+  /** @type {string[]} the home services of a worker, who sees only their visits; empty for a keeper */
+  services: [],
   /** Whether the keeper has other facilities too. */
   hasOthers: false,
   /** The keeper's own name, which a resident sees when the keeper leaves for a visit. */
@@ -51,12 +55,14 @@ export const facilityState = {
   unsent: [],
 };
 
+export const isWorker = () => facilityState.services.length > 0;
+
 export const today = () => localDate(now());
 
 /** @param {string} id */
 export async function loadFacility(id) {
   facilityState.id = id;
-  await Promise.all([readProfile(), readChanges(), facilityState.isOperator || readParts()]);
+  await Promise.all([readProfile(), readChanges(), facilityState.isOperator || isWorker() || readParts()]);
   facilityState.day = today();
   if (!facilityState.isOperator) pollBookings();
 }
@@ -109,7 +115,7 @@ let lastUpdate = Promise.resolve();
 async function pollBookings() {
   await inTurn(readMissingLists).catch(() => {});
   for (;;) {
-    await sleep(POLL_MS);
+    await sleep(isWorker() ? WORKER_POLL_MS : POLL_MS);
     if (!document.hidden) await refresh().catch(() => {});
   }
 }
@@ -137,6 +143,11 @@ function inTurn(read) {
 
 /** Lists are loaded after their revision, so the next request repeats whatever changes meanwhile. */
 async function readChanges() {
+  if (isWorker()) {
+    setResources(await Promise.all(facilityState.services.map(id => requestJson('GET', `/v1/resources/${id}`))));
+    areListsStale = true;
+    return;
+  }
   const path = `/v1/facilities/${facilityState.id}`;
   /** @type {import('../types.js').FacilityChanges} */
   const changes = await requestJson('GET', `${path}/changes${revision && `?since=${encodeURIComponent(revision)}`}`);
@@ -205,7 +216,7 @@ async function readMissingLists() {
   }
   if (areListsStale) {
     facilityState.overdue = await fetchAll(`/v1/bookings?facilityId=${id}&state=overdue`);
-    setRequests(await fetchAll(`/v1/bookings?facilityId=${id}&state=requested`));
+    if (!isWorker()) setRequests(await fetchAll(`/v1/bookings?facilityId=${id}&state=requested`));
     facilityState.hasAllLists = true;
     areListsStale = false;
   }

@@ -9,6 +9,7 @@ import { hoursCards } from '../shared/hours.js';
 import { errorMessage, commonTexts } from '../shared/i18n.js';
 import { isRunning, runAction } from './actions.js';
 import { saveOrAsk } from './closure.js';
+import { toApiOpening, toApiWeek, toEditorOpening, toEditorWeek } from './openings.js';
 import { facilityRulesCard } from './rules/facility.js';
 import { facilityState } from './facility.js';
 import { saveProfile } from './facility-edit.js';
@@ -28,20 +29,12 @@ let seen = facilityState.profile;
 let error = '';
 
 /**
- * The facility API and the hours editor name an opening's fields differently.
- * @param {{from: string, to: string}} opening
- */
-const toEditorOpening = ({ from, to }) => ({ opens: from, closes: to });
-/** @param {{opens: string, closes: string}} opening */
-const toApiOpening = ({ opens, closes }) => ({ from: opens, to: closes });
-
-/**
  * @param {Facility['hours'] | undefined} hours
  * @returns {Hours}
  */
 const toEditorHours = hours => ({
   ...hours,
-  weekly: (hours?.weekly ?? []).map(each => ({ day: each.day, ...toEditorOpening(each) })),
+  weekly: toEditorWeek(hours?.weekly),
   exceptions: (hours?.exceptions ?? []).map(each => ({ ...each, openings: each.openings.map(toEditorOpening) })),
 });
 
@@ -50,7 +43,7 @@ async function save(cancelsAtMost) {
   if (!draft) return;
   const hours = {
     followsHolidays: draft.followsHolidays,
-    weekly: draft.weekly.map(each => ({ day: each.day, ...toApiOpening(each) })),
+    weekly: toApiWeek(draft.weekly),
     exceptions: (draft.exceptions ?? []).map(each => ({ ...each, openings: each.openings.map(toApiOpening) })),
   };
   try {

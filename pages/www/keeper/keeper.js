@@ -2,7 +2,7 @@
 import { requestJson, logOut } from '../shared/api.js';
 import { redraw, html, icon, offlineNote, nothing, setTitle, showPage } from '../shared/render.js';
 import { helpLink } from '../shared/help.js';
-import { lazyView } from '../shared/lazy.js';
+import { lazyView, queueImport } from '../shared/lazy.js';
 import { connection } from '../shared/connection.js';
 import { addressOf, nameOf } from '../shared/names.js';
 import { sign } from '../shared/signs.js';
@@ -247,6 +247,19 @@ const noFacilityPage = () =>
       </div>
     </main>`;
 
+/** @param {string[]} services */
+async function openAsWorker(services) {
+  Object.assign(facilityState, { services, isOperator: false });
+  const [{ workerPage }, service] = await Promise.all([
+    queueImport(() => import('./visits/own.js')),
+    requestJson('GET', `/v1/resources/${services[0]}`),
+  ]);
+  await loadFacility(service.facilityId);
+  setTitle(facilityName());
+  showPage(workerPage);
+  setInterval(redraw, 30_000);
+}
+
 /** @param {import('../shared/api.js').Person} person */
 async function openFacility(person) {
   const ownFacilityIds = person.parties
@@ -256,6 +269,11 @@ async function openFacility(person) {
   facilityState.isOperator = !ownFacilityIds.includes(facilityId ?? '') && person.roles.includes('operator');
   facilityState.hasOthers = ownFacilityIds.length > 1;
   facilityState.keeperName = person.name ?? '';
+  const services = person.parties
+    .filter(party => party.startsWith('resource:'))
+    .map(party => party.split(':')[1] ?? '');
+  if (!ownFacilityIds.length && !(facilityId && facilityState.isOperator) && services.length)
+    return openAsWorker(services);
   if (!facilityId || !(ownFacilityIds.includes(facilityId) || facilityState.isOperator)) {
     showPage(noFacilityPage);
     return;

@@ -312,4 +312,5 @@ export default {
   state: 'Estado',
   leftOver: 'Stock',
   givenOut: 'A quem, quantidade',
+  bookedWith: 'Reservado com',
 };

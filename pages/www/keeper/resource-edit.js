@@ -32,6 +32,7 @@ export const editableFields = ({
   blackouts,
   pricing,
   lockId,
+  hours,
   retired,
 }) => ({
   name,
@@ -45,6 +46,7 @@ export const editableFields = ({
   blackouts,
   pricing,
   lockId,
+  hours,
   retired,
 });
 

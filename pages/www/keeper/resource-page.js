@@ -20,7 +20,8 @@ import { spanText } from './times.js';
 import { texts as ruleTexts } from './rules/texts.js';
 import { texts } from './texts.js';
 import { saveUnit } from './units.js';
-import { workersCard } from './visits/workers.js';
+import { workingHoursCard } from './visits/hours.js';
+import { formerWorkerCard, workersCard } from './visits/workers.js';
 
 /** @typedef {import('../types.js').Resource} Resource */
 /** @typedef {import('../types.js').Unit} Unit */
@@ -176,7 +177,7 @@ export function resourcePage(resource) {
           isRoom
             ? nothing
             : isHomeService(resource)
-              ? workersCard(resource)
+              ? html`${formerWorkerCard(resource)}${workersCard(resource)}${workingHoursCard(resource)}`
               : html`<section class="card" aria-labelledby="units">
                   <h2 id="units">${texts.single}<small>${texts.singleWhy}</small></h2>
                   ${resource.units.some(unit => !unit.retired && unit.condition !== 'damaged') ? nothing : html`<p class="note hot">${icon('warn')}<span>${texts.noUnits}</span></p>`}

@@ -38,3 +38,6 @@ export function spanText({ start, end }) {
   if (localTime(start) === '00:00' && localTime(end) === '00:00') return first === last ? first : `${first} – ${last}`;
   return `${first} ${formatTime(start)} – ${first === last ? '' : `${last} `}${relativeEnd(end, localDate(Date.parse(end) - 1))}`;
 }
+
+/** @param {string} day */
+export const mondayOf = day => addDays(day, -((new Date(day).getUTCDay() + 6) % 7));

@@ -306,4 +306,5 @@ export default {
   state: '状态',
   leftOver: '剩余',
   givenOut: '领取人和数量',
+  bookedWith: '原定人员',
 };

@@ -221,7 +221,7 @@ export function openFormDialog(dialog) {
   redraw();
 }
 
-function close() {
+export function closeFormDialog() {
   currentDialog = null;
   redraw();
 }
@@ -255,6 +255,6 @@ export const dialogView = () =>
               ${isRunning('question') ? commonTexts.sending : currentDialog.button}
             </button>
           </form>`,
-        close,
+        closeFormDialog,
       )
     : nothing;

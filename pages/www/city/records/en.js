@@ -164,6 +164,7 @@ export default {
     courier: 'Courier',
     resident: 'Resident',
     keeper: 'Keeper',
+    worker: 'Worker of a home service',
     crew: 'Crew',
     plant: 'Plant',
     device: 'Device',
@@ -190,4 +191,12 @@ export default {
   unblock: 'Unblock the login',
   isBlocked: 'The login is blocked',
   invite: 'Create a login',
+  homeService: 'Home service',
+  unlisted: 'unlisted',
+  workersOf: 'Workers’ logins for',
+  narrow: 'Make a worker',
+  narrowMeans:
+    'This login then sees only the visits of one home service. It loses the prices, the account and all other bookings.',
+  keeperSees: 'Keepers, for the office only. They see the account and every customer’s note',
+  workerSees: name => `Workers, who see only the visits of ${name}`,
 };

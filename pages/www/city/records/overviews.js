@@ -24,6 +24,7 @@ const tablePlaceholder = () => html`<div class="card latest">${linePlaceholder()
 const orders = lazyView(() => import('../orders/table.js'), tablePlaceholder);
 const bookings = lazyView(() => import('../sharing/bookings.js'), tablePlaceholder);
 const people = lazyView(() => import('../people.js'), linePlaceholder);
+const staff = lazyView(() => import('../sharing/logins.js'), linePlaceholder);
 const platform = lazyView(() => import('../payees/platform.js'), linePlaceholder);
 const merchants = lazyView(() => import('../payees/merchants.js'), linePlaceholder);
 const chain = lazyView(() => import('../stores/chain.js'), linePlaceholder);
@@ -198,7 +199,7 @@ const facilityOverview = ({ facilityId, retired, address, location, zone, create
         html`<a href=${viewLink({ view: 'accounts', party: `facility:${facilityId}` }, {})}>${texts.statement}</a>`,
       ],
     ]),
-  )}${logins(`facility:${facilityId}`, 'keeper')}`,
+  )}${staff(m => m.facilityLogins(facilityId))}`,
 });
 
 /**

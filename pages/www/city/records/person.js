@@ -28,6 +28,7 @@ const PARTIES = {
   courier: 'courier',
   resident: 'resident',
   keeper: 'facility',
+  worker: 'resource',
   crew: 'crew',
   plant: 'plant',
 };
@@ -40,6 +41,7 @@ const GRANTABLE_ROLES = /** @type {const} */ ([
   'fleet',
   'courier',
   'keeper',
+  'worker',
   'crew',
   'plant',
 ]);

@@ -164,6 +164,7 @@ export default {
     courier: 'Estafeta',
     resident: 'Morador',
     keeper: 'Responsável',
+    worker: 'Profissional ao domicílio',
     crew: 'Equipa',
     plant: 'Centro de tratamento',
     device: 'Dispositivo',
@@ -190,4 +191,12 @@ export default {
   unblock: 'Desbloquear conta',
   isBlocked: 'Conta bloqueada',
   invite: 'Criar conta',
+  homeService: 'Serviço ao domicílio',
+  unlisted: 'retirado',
+  workersOf: 'Acessos dos profissionais de',
+  narrow: 'Tornar profissional',
+  narrowMeans:
+    'Este acesso passa a ver só as visitas de um serviço. Perde os preços, a conta e todas as outras reservas.',
+  keeperSees: 'Responsáveis, só para o escritório. Veem a conta e as notas de todos os clientes',
+  workerSees: name => `Profissionais, que veem só as visitas de ${name}`,
 };

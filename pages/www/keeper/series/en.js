@@ -9,4 +9,5 @@ export default {
   skipped: count => `Unavailable dates skipped: ${count}`,
   override: 'Ignore the limits on length, notice and fair use',
   endDay: 'End date, if different (optional)',
+  fortnightly: 'Only every two weeks',
 };

@@ -11,4 +11,5 @@ export default {
   skipped: count => `Datas indisponíveis que ficaram de fora: ${count}`,
   override: 'Ignorar os limites de duração, antecedência e utilização',
   endDay: 'Último dia, se for outro (opcional)',
+  fortnightly: 'Só de duas em duas semanas',
 };

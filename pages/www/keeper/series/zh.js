@@ -7,4 +7,5 @@ export default {
   skipped: (/** @type {number} */ count) => `有 ${count} 个日期已被占用或不开放，未预约`,
   override: '不受时长、提前量和次数限制',
   endDay: '结束日期（跨天时填写）',
+  fortnightly: '改为每两周一次',
 };

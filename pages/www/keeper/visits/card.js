@@ -5,7 +5,7 @@ import { commonTexts, errorMessage, formatMoney, formatTime } from '../../shared
 import { html, icon, live, modal, nothing, redraw, repeat, showToast } from '../../shared/render.js';
 import { distanceText } from '../../shared/visit/distance.js';
 import { confirmForCash, handOut, isRunning, runAction, takeBack } from '../actions.js';
-import { bookingLabel, bookingOf, facilityState, goToDayList, replaceBooking } from '../facility.js';
+import { bookingLabel, bookingOf, facilityState, goToDayList, isWorker, replaceBooking } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { relativeTime } from '../times.js';
 import { texts } from './texts.js';
@@ -227,7 +227,7 @@ function content(booking) {
       <p class="grow">
         <b>${time} ${bookingLabel(booking)}</b><small>${facts.filter(Boolean).join(' · ')}</small>${moneyLine(booking)}
       </p>
-      <a class="button plain" href="#/booking/${booking.bookingId}">${texts.more}</a>
+      ${isWorker() ? nothing : html`<a class="button plain" href="#/booking/${booking.bookingId}">${texts.more}</a>`}
     </div>
     ${note ? html`<p class="note"><span class="sign">${note}</span></p>` : nothing}${addressPart(booking)}${nextStep(booking)}${
       error ? html`<p class="wrong" role="alert">${icon('warn')}${error}</p>` : nothing

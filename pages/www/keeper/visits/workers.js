@@ -6,6 +6,8 @@ import { isRunning, runAction } from '../actions.js';
 import { refresh } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { addNumberedUnits, saveUnit } from '../units.js';
+import { edit } from '../resource-edit.js';
+import { askToCopy } from './service.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Unit} Unit */
@@ -44,7 +46,8 @@ const workerRow = unit =>
   </li>`;
 
 /** @param {import('../../types.js').Resource} service */
-export function workersCard({ resourceId, units }) {
+export function workersCard(service) {
+  const { resourceId, units } = service;
   const workers = units.filter(unit => !unit.retired);
   return html`<section class="card" aria-labelledby="workers">
     <h2 id="workers">${texts.workers}<small>${texts.workersWhy}</small></h2>
@@ -58,5 +61,35 @@ export function workersCard({ resourceId, units }) {
     >
       ${icon('plus')}${texts.addWorker}
     </button>
+    ${workers.length === 1 ? html`<button @click=${() => askToCopy(service)}>${icon('copy')}${texts.copy}</button>` : nothing}
   </section>`;
 }
+
+/**
+ * An unlisted service stays public, with its worker's name and photos, until they are removed.
+ * @param {import('../../types.js').Resource} service
+ */
+export const formerWorkerCard = service =>
+  service.retired && service.name !== texts.formerWorker
+    ? html`<section class="card warn">
+        <h2>${texts.hasLeft}<small>${texts.hasLeftMeans}</small></h2>
+        <button
+          @click=${() =>
+            openFormDialog({
+              title: texts.forget,
+              button: texts.forget,
+              isDestructive: true,
+              run: () =>
+                edit(service, {
+                  name: texts.formerWorker,
+                  secondName: '',
+                  details: '',
+                  secondDetails: '',
+                  photoIds: [],
+                }),
+            })}
+        >
+          ${texts.forget}
+        </button>
+      </section>`
+    : nothing;

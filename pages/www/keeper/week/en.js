@@ -32,4 +32,6 @@ export default {
   wholeDays: 'Empty for the whole day',
   sameDay: 'Empty for the same day',
   unblock: what => `Unblock ${what}?`,
+  endingSeries: 'Series in their final month',
+  lastDate: day => `Last date: ${day}`,
 };

@@ -34,4 +34,6 @@ export default {
   wholeDays: 'Vazio para o dia todo',
   sameDay: 'Vazio para o mesmo dia',
   unblock: what => `Desbloquear ${what}?`,
+  endingSeries: 'Séries no último mês',
+  lastDate: day => `Última data: ${day}`,
 };

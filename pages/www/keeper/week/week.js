@@ -5,7 +5,7 @@ import { redraw, html, icon, loading, nothing, showToast } from '../../shared/re
 import { loadStyles } from '../../shared/styles.js';
 import { nameOf } from '../../shared/names.js';
 import { lastDay } from '../../shared/end-time.js';
-import { addDays, errorMessage, formatDate, formatTime, localDate, commonTexts } from '../../shared/i18n.js';
+import { addDays, errorMessage, formatDate, formatDay, formatTime, localDate, commonTexts } from '../../shared/i18n.js';
 import { fetchAll, pageOf } from '../../shared/lists.js';
 import { approve, isRunning, isSeriesRequest, runAction } from '../actions.js';
 import { beginBooking, bookingSheet } from '../book.js';
@@ -25,6 +25,7 @@ import {
 import { texts as keeperTexts } from '../texts.js';
 import { askToBlock } from './block.js';
 import { weekTable } from './table.js';
+import { mondayOf } from '../times.js';
 import { texts } from './texts.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
@@ -32,6 +33,7 @@ import { texts } from './texts.js';
 await loadStyles(new URL('week.css', import.meta.url));
 
 const MAX_NEXT = 6;
+const MONTH = 31 * 86_400_000;
 /** From this width the side column stands beside the table. Below it, a booking opens in a dialog. */
 const wide = matchMedia('(min-width: 64em)');
 
@@ -41,9 +43,6 @@ const resources = () =>
   [...facilityState.resources.values()]
     .filter(resource => !resource.retired)
     .sort((one, other) => nameOf(one).localeCompare(nameOf(other), commonTexts.language));
-
-/** @param {string} day */
-const mondayOf = day => addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
 
 /** @param {Booking} booking */
 function select(booking) {
@@ -161,6 +160,35 @@ function nextToday() {
   </section>`;
 }
 
+/**
+ * Lists the week's series of visits that are in their final month, so that the office can offer the next.
+ * @param {Booking[]} bookings
+ */
+function endingSeries(bookings) {
+  const ending = bookings.filter(
+    ({ visit, start, state }) =>
+      state !== 'cancelled' && Date.parse(visit?.lastDateAt ?? '') - Date.parse(start) < MONTH,
+  );
+  return ending.length
+    ? html`<section class="card">
+        <h2>${texts.endingSeries}</h2>
+        <ul class="list">
+          ${[...new Map(ending.map(each => [each.seriesId, each])).values()].map(
+            each =>
+              html`<li>
+                <a class="grow" href="#/series/${each.seriesId}"
+                  ><b>${each.residentName ?? keeperTexts.resident} · ${bookingLabel(each)}</b
+                  ><small class="line"
+                    >${texts.lastDate(formatDay(localDate(each.visit?.lastDateAt ?? each.start)))}</small
+                  ></a
+                >
+              </li>`,
+          )}
+        </ul>
+      </section>`
+    : nothing;
+}
+
 /** @param {string} monday */
 function toolbar(monday) {
   const firstDay = monday > today() ? monday : today();
@@ -235,7 +263,9 @@ export function weekPage(day) {
               : html`<div class="card"><p class="ghost"></p></div>`
         }
       </div>
-      <div class="stack side">${selected ? selectedCard(selected) : nothing}${nextToday()}</div>
+      <div class="stack side">
+        ${selected ? selectedCard(selected) : nothing}${nextToday()}${endingSeries(value ?? [])}
+      </div>
     </main>
     ${bookingSheet()}${dialogView()}`;
 }

@@ -26,4 +26,6 @@ export default {
   wholeDays: '不填表示全天',
   sameDay: '不填表示同一天',
   unblock: (/** @type {string} */ what) => spaced`恢复${what}的预约？`,
+  endingSeries: '一个月内结束的定期预约',
+  lastDate: (/** @type {string} */ day) => `最后一次：${day}`,
 };

@@ -269,4 +269,5 @@ export default {
   reportProblem: 'Report a problem',
   whatWentWrong: 'What went wrong?',
   depositPerDate: 'Each deposit is refunded after its date.',
+  substitute: 'The provider sends this worker instead, at the same price. If that does not suit you, cancel for free.',
 };

@@ -44,6 +44,7 @@ export function moveStatusText(booking) {
   if (time && isAt(booking, time)) saveDraft(moveDraftKey(booking), null);
   else if (time && booking.state === 'confirmed') return texts.moveNotPaid;
   if (booking.delayed && !booking.visit) return texts.delayed;
+  if (booking.visit?.bookedResourceId && booking.state === 'confirmed') return texts.substitute;
   if (booking.relocated && ['requested', 'confirmed'].includes(booking.state)) return texts.relocated;
   return booking.movedByKeeper && booking.state === 'confirmed' ? texts.movedByKeeper : '';
 }

@@ -272,4 +272,6 @@ export default {
   reportProblem: 'Comunicar um problema',
   whatWentWrong: 'O que correu mal?',
   depositPerDate: 'Cada caução é devolvida após a sua data.',
+  substitute:
+    'O prestador envia este profissional em substituição, pelo mesmo preço. Se não lhe convier, cancele sem custos.',
 };

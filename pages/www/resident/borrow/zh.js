@@ -269,4 +269,5 @@ export default {
   reportProblem: '申请售后',
   whatWentWrong: '遇到了什么问题？',
   depositPerDate: '每次用完后退还当次押金。',
+  substitute: '这次改由这位服务人员上门，价格不变。如果不合适，可以免费取消。',
 };

@@ -68,4 +68,6 @@ export default {
   weightCorrected: 'Staff corrected the weight.',
   weightChecked: 'Staff checked and accepted the drop-off.',
   weightRefused: 'Staff checked the drop-off and did not accept it. It earns no credit.',
+  substitute: (name, later) =>
+    `${name} will come instead${later ? `, also on ${later} later ${later === 1 ? 'date' : 'dates'}` : ''}. You can cancel for free.`,
 };

@@ -160,8 +160,14 @@ const SENTENCES = {
     texts.refused,
     ...refusalSentences({ ...cachedGet(`/v1/bookings/${bookingId}`)?.refused, reason }),
   ],
-  'booking.changed.v1': ({ reason, end }) => [
-    reason === 'closed' ? texts.dueLater(dayAndEnd(end)) : reason === 'move_refused' ? texts.moveRefused : texts.moved,
+  'booking.changed.v1': ({ reason, end, workerName, workerSecondName, laterDates = 0 }) => [
+    reason === 'worker_changed'
+      ? texts.substitute(inLanguage(workerName, workerSecondName), laterDates)
+      : reason === 'closed'
+        ? texts.dueLater(dayAndEnd(end))
+        : reason === 'move_refused'
+          ? texts.moveRefused
+          : texts.moved,
   ],
   'booking.corrected.v1': ({ bookingId, reason, at }) => [
     reason === 'available_again'

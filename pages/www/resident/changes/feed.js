@@ -23,7 +23,7 @@ const IS_BY_OTHERS = {
   'claim.declined.v1': always,
   'booking.cancelled.v1': ({ reason }) => reason && reason !== 'withdrawn',
   'booking.refused.v1': ({ followsInSeries }) => !followsInSeries,
-  'booking.changed.v1': ({ reason }) => reason,
+  'booking.changed.v1': ({ reason, followsInSeries }) => reason && !followsInSeries,
   'booking.corrected.v1': always,
   'booking.delayed.v1': always,
   'booking.no_show.v1': always,

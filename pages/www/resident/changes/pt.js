@@ -70,4 +70,6 @@ export default {
   weightCorrected: 'A equipa corrigiu o peso.',
   weightChecked: 'A equipa verificou e aceitou a entrega.',
   weightRefused: 'A equipa verificou a entrega e não a aceitou. Não dá crédito.',
+  substitute: (name, later) =>
+    `Irá ${name} em substituição${later ? `, também em mais ${later} ${later === 1 ? 'data' : 'datas'}` : ''}. Pode cancelar sem custos.`,
 };

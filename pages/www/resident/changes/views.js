@@ -22,6 +22,7 @@ const ON_THE_RECORD = new Set([
   'changed_by_keeper',
   'move_refused',
   'worker_absent',
+  'worker_changed',
 ]);
 
 /**

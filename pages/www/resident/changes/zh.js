@@ -66,4 +66,6 @@ export default {
   weightCorrected: '工作人员更正了重量。',
   weightChecked: '这次投放已通过审核。',
   weightRefused: '这次投放未通过审核，不计入余额。',
+  substitute: (/** @type {string} */ name, /** @type {number} */ later) =>
+    `改由 ${name} 上门${later ? `，之后还有 ${later} 次也是` : ''}。可以免费取消。`,
 };

@@ -1,12 +1,18 @@
 /// Asks staff before an edit cancels bookings.
 import { ApiError, requestJson } from '../api.js';
-import { openFormDialog } from '../forms.js';
+import { closeFormDialog, openFormDialog } from '../forms.js';
 import { html, nothing } from '../render.js';
 import { UserError, formatDay, formatTime, localDate, commonTexts } from '../i18n.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
 
-/** @typedef {{texts: typeof import('./zh.js').default['closure'], label: (booking: Booking) => string}} Wording */
+/**
+ * @typedef {{
+ *   texts: typeof import('./zh.js').default['closure'],
+ *   label: (booking: Booking) => string,
+ *   remedy?: (booking: Booking, done: () => Promise<void>) => unknown,
+ * }} Wording `remedy` offers a way to keep a booking, and calls `done` after it was taken
+ */
 
 /** @param {unknown} failure */
 const isAffecting = failure => failure instanceof ApiError && failure.code === 'bookings_affected';
@@ -23,13 +29,13 @@ async function readAffected(failure) {
   return { listed, bookings: Number(values('bookings_now')[0]), waiting: Number(values('waiting_now')[0]) };
 }
 
-/** @type {(booking: Booking, label: Wording['label']) => unknown} */
-const bookingRow = (booking, label) =>
-  html`<li>
+/** @type {(booking: Booking, label: Wording['label'], remedy: unknown) => unknown} */
+const bookingRow = (booking, label, remedy) =>
+  html`<li class="wrap">
     <span class="grow"
       ><b>${formatDay(localDate(booking.start))} ${formatTime(booking.start)}</b
       ><small>${[label(booking), booking.residentName, booking.sign].filter(Boolean).join(' · ')}</small></span
-    >
+    >${remedy}
   </li>`;
 
 /**
@@ -52,7 +58,13 @@ export async function saveOrList(save, wording) {
  * @param {Awaited<ReturnType<typeof readAffected>>} affected
  * @param {Wording} wording
  */
-function ask(save, affected, { texts, label }) {
+function ask(save, affected, { texts, label, remedy }) {
+  // Saves the edit if it no longer ends anything, and otherwise lists what is left.
+  const tryAgain = () =>
+    save(0).then(closeFormDialog, async failure => {
+      if (!isAffecting(failure)) throw failure;
+      Object.assign(affected, await readAffected(failure));
+    });
   openFormDialog({
     title: texts.title,
     button: texts.confirm,
@@ -63,7 +75,7 @@ function ask(save, affected, { texts, label }) {
         ${
           affected.listed.length
             ? html`<ul class="list">
-                ${affected.listed.map(booking => bookingRow(booking, label))}
+                ${affected.listed.map(booking => bookingRow(booking, label, remedy?.(booking, tryAgain) ?? nothing))}
               </ul>`
             : nothing
         }

@@ -11,4 +11,6 @@ export default {
   skipped: 'Not available',
   payAll: 'One payment covers the fee and any deposit of every date. The dates are held for 10 minutes.',
   cancel: 'Cancel all remaining dates',
+  fortnightly: 'Only every two weeks',
+  fortnightlyTitle: 'Every two weeks',
 };

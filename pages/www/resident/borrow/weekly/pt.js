@@ -13,4 +13,6 @@ export default {
   skipped: 'Indisponível',
   payAll: 'Um só pagamento cobre o preço e a caução de todas as datas. Ficam guardadas durante 10 minutos.',
   cancel: 'Cancelar todas as datas restantes',
+  fortnightly: 'Só de duas em duas semanas',
+  fortnightlyTitle: 'De duas em duas semanas',
 };

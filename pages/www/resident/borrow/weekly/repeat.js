@@ -16,7 +16,7 @@ import { texts } from './texts.js';
 const USUAL_WEEKS = 4;
 
 /** The last day that the resident chose for a resource; empty while the booking does not repeat. */
-const choice = { resourceId: '', until: '' };
+const choice = { resourceId: '', until: '', weeks: 1 };
 
 /** @type {Map<string, Series['occurrences']>} the dates that could not be booked, by series; only its creation lists them */
 export const skippedDates = new Map();
@@ -27,7 +27,7 @@ const lastDay = ({ resource }) => addDays(localDate(now()), resource.rules.horiz
 /** @param {Wish} wish */
 export function datesOf(wish) {
   const until = choice.resourceId === wish.resource.resourceId && wish.time.isFree ? choice.until : '';
-  return weeklyCount(localDate(wish.time.start), until < lastDay(wish) ? until : lastDay(wish));
+  return weeklyCount(localDate(wish.time.start), until < lastDay(wish) ? until : lastDay(wish), choice.weeks);
 }
 
 /** @param {Wish} wish */
@@ -38,7 +38,7 @@ export function repeatPart(wish) {
   if (!me.id || !wish.time.isFree || addDays(first, 7) > last) return nothing;
   const isOn = choice.resourceId === resourceId;
   const usual = addDays(first, 7 * (USUAL_WEEKS - 1));
-  const choose = (/** @type {typeof choice} */ next) => {
+  const choose = (/** @type {Partial<typeof choice>} */ next) => {
     Object.assign(choice, next);
     redraw();
   };
@@ -46,9 +46,10 @@ export function repeatPart(wish) {
       ><input
         type="checkbox"
         .checked=${isOn}
-        @change=${() => choose({ resourceId: isOn ? '' : resourceId, until: usual < last ? usual : last })}
+        @change=${() => choose({ resourceId: isOn ? '' : resourceId, until: usual < last ? usual : last, weeks: 1 })}
       /><span>${texts.repeat}</span></label
     >
+    ${isOn && addDays(first, 14) <= last ? html`<label class="tick"><input type="checkbox" .checked=${choice.weeks > 1} @change=${() => choose({ weeks: choice.weeks > 1 ? 1 : 2 })} /><span>${texts.fortnightly}</span></label>` : nothing}
     ${isOn ? html`<label class="field">${texts.until}<small>${texts.latest(formatDay(last))}</small><input type="date" min=${addDays(first, 7)} max=${last} .value=${choice.until} @change=${(/** @type {Event & {target: HTMLInputElement}} */ { target }) => choose({ resourceId, until: target.value })} /></label>` : nothing}`;
 }
 
@@ -59,7 +60,7 @@ const hold = wish =>
     /** @type {Series} */
     const { seriesId, occurrences } = await requestWithRetry('POST', '/v1/booking-series', {
       booking: bookingRequest(wish),
-      recurrence: weeklyRule(datesOf(wish)),
+      recurrence: weeklyRule(datesOf(wish), choice.weeks),
     });
     skippedDates.set(
       seriesId,

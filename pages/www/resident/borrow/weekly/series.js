@@ -25,6 +25,10 @@ import { texts } from './texts.js';
 /** @typedef {import('../../../types.js').Booking} Booking */
 /** @typedef {import('../../../types.js').BookingSeries} Series */
 
+const WEEK = 7 * 86_400_000;
+/** A longer series of visits is paid to the worker, unless the resident chooses to pay in advance. */
+const MOST_PREPAID_DATES = 5;
+
 /** @type {import('../cancel.js').Terms | null} the refund terms, while the cancellation dialog is open */
 let terms = null;
 addEventListener('hashchange', () => {
@@ -75,10 +79,11 @@ export function payPart(
   const held = heldId && cachedGet(`/v1/bookings/${heldId}`);
   if (!due || !held) return nothing;
   const { isPaying, isRefused } = paymentsOf(held, () => true);
-  const isLater = isPaidOnArrival(held);
+  const dates = occurrences.filter(each => each.state === 'held').length;
+  const hasChoice = Boolean(held.canPayAtCounter) && !isPaidOnArrival(held);
+  const isLater = isPaidOnArrival(held) || (hasChoice && dates > MOST_PREPAID_DATES && !isPaying);
   if (!isLater && needsOtherBrowser(held))
     return html`<p class="note" role="status">${icon('card')}<span>${borrowTexts.payElsewhere}</span></p>`;
-  const dates = occurrences.filter(each => each.state === 'held').length;
   // A date can cost more or less than the others, as when the clocks change.
   const bill =
     held.charges && amountDue(held) * dates === due.amount
@@ -89,9 +94,9 @@ export function payPart(
       ${isPaying ? borrowTexts.paying : isLater ? payLaterLabel(held) : borrowTexts.pay(formatMoney(due))}
     </button>
     <small>${!isLater ? texts.payAll : held.visit ? visitTexts.payEachDate : borrowTexts.payOnArrival}</small>${
-      held.canPayAtCounter && !isLater
-        ? html`<button ?disabled=${actionState.isBusy || isPaying} @click=${() => pay(seriesId, held, true)}>
-            ${payLaterLabel(held)}
+      hasChoice
+        ? html`<button ?disabled=${actionState.isBusy || isPaying} @click=${() => pay(seriesId, held, !isLater)}>
+            ${isLater ? borrowTexts.pay(formatMoney(due)) : payLaterLabel(held)}
           </button>`
         : nothing
     }`;
@@ -112,10 +117,13 @@ const dateRow = ({ bookingId, start, end, state }) =>
  * @returns {import('../../shared/frame.js').View}
  */
 export function seriesView(id) {
-  const firstId = cachedGet(`/v1/booking-series/${id}`)?.occurrences[0]?.bookingId;
+  /** @type {Series['occurrences']} */
+  const booked = cachedGet(`/v1/booking-series/${id}`)?.occurrences ?? [];
+  const firstId = booked[0]?.bookingId;
+  const gaps = booked.slice(1).map(({ start }, at) => Date.parse(start) - Date.parse(booked[at]?.start ?? start));
   const first = firstId && cachedGet(`/v1/bookings/${firstId}`);
   return {
-    title: texts.title,
+    title: gaps.length && gaps.every(gap => Math.round(gap / WEEK) % 2 === 0) ? texts.fortnightlyTitle : texts.title,
     subtitle: first ? bookingSummary(first) : undefined,
     back: '/resident/order/',
     content: withData(`/v1/booking-series/${id}`, (/** @type {Series} */ series) => {

@@ -9,4 +9,6 @@ export default {
   skipped: '无法预约',
   payAll: '一次付清所有日期的费用和押金。这些时段为您保留 10 分钟。',
   cancel: '取消剩余的全部日期',
+  fortnightly: '改为每两周一次',
+  fortnightlyTitle: '每两周',
 };
