@@ -62,7 +62,7 @@ export function facilityLogins(facilityId) {
   ${loginsCard(`facility:${facilityId}`, 'keeper', {
     hint: texts.keeperSees,
     action: keeper =>
-      listed.length
+      listed.length && keeper.role === 'keeper' && keeper.subjectKind === 'user'
         ? html`<button class="plain" @click=${() => askToNarrow(keeper, listed)}>${texts.narrow}</button>`
         : nothing,
   })}`;

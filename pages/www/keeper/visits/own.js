@@ -2,7 +2,16 @@
 import { connection } from '../../shared/connection.js';
 import { deviceCard } from '../../shared/device.js';
 import { helpLink } from '../../shared/help.js';
-import { addDays, commonTexts, errorMessage, formatDay, formatTime, localDate, startOfDay } from '../../shared/i18n.js';
+import {
+  addDays,
+  commonTexts,
+  errorMessage,
+  formatDate,
+  formatDay,
+  formatTime,
+  localDate,
+  startOfDay,
+} from '../../shared/i18n.js';
 import { html, icon, nothing, offlineNote } from '../../shared/render.js';
 import { sign } from '../../shared/signs.js';
 import { dayNavigation, isOpenVisit } from '../day.js';
@@ -84,7 +93,7 @@ function weekPart(monday) {
   const cards = commonTexts.days.map((_, at) => dayCard(addDays(monday, at)));
   return html`<div class="row">
       <a class="button square" href="#/week/${addDays(monday, -7)}" aria-label=${weekTexts.previous}>${icon('back')}</a>
-      <h2 class="grow">${formatDay(monday)} – ${formatDay(addDays(monday, 6))}</h2>
+      <h2 class="grow">${formatDate(monday)} – ${formatDate(addDays(monday, 6))}</h2>
       <a class="button square" href="#/week/${addDays(monday, 7)}" aria-label=${weekTexts.next}>${icon('go')}</a>
     </div>
     ${loadedWeek?.monday !== monday ? placeholder() : cards.some(card => card !== nothing) ? cards : html`<p class="card soft">${texts.noVisits}</p>`}
