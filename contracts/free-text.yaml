@@ -224,6 +224,7 @@ kept:
   - reason: >-
       It is a worker's name, and webhook-service deletes it with the event.
     fields:
+      booking.changed.v1: [workerName, workerSecondName]
       booking.worker_departed.v1: [workerName]
   - reason: >-
       It describes a store, facility, party, item or project in an event, and no resident.

@@ -2705,6 +2705,7 @@ paths:
     get:
       tags: [Substitutes]
       operationId: listFreeSubstitutes
+      x-complete: true
       summary: List the colleagues who could take a visit
       description: For the facility's keepers. It reserves nothing. A booking that is not a visit gives 404.
       responses:

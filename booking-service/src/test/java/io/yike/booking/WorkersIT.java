@@ -9,7 +9,6 @@ import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.Tokens;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +16,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /// A worker's own login and hours. [BookingAccessIT] tries her role on every operation.
 class WorkersIT extends AtHome {
@@ -117,7 +117,7 @@ class WorkersIT extends AtHome {
                 .containsExactly(hours(0), hours(8));
         assertThat(edit(facility.room("Hall"), Map.of("hours", hours)).code()).isEqualTo("hours_invalid");
 
-        ok(edit(cleaning, Collections.singletonMap("hours", null)));
+        ok(edit(cleaning, Map.of("hours", NullNode.getInstance())));
         held(7, 9);
     }
 
