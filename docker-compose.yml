@@ -472,7 +472,7 @@ services:
     image: yike/cli
     build: {context: ., dockerfile: deploy/Dockerfile, target: cli, args: *maven}
     pull_policy: never
-    entrypoint: [java, -XX:TieredStopAtLevel=1, -XX:-UseBASE64Intrinsics, -cp, /app/lib/*, io.yike.local.cli.ComposeCommands]
+    entrypoint: [java, -XX:TieredStopAtLevel=1, -XX:-UseBASE64Intrinsics, -cp, /app/lib/*, io.yike.cli.commands.ComposeCommands]
     init: true
     # It reads and writes files of both the operator and the services' user.
     user: root

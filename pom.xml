@@ -54,10 +54,10 @@
     <module>booking-service</module>
     <module>cli</module>
     <module>demo</module>
-    <module>drills</module>
-    <module>benchmarks</module>
+    <module>checks/drills</module>
+    <module>checks/benchmarks</module>
     <module>deploy</module>
-    <module>platform-tests</module>
+    <module>checks/platform-tests</module>
     <module>sdk/generator</module>
     <module>sdk/stubs</module>
     <module>sdk/java</module>

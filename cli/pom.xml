@@ -43,7 +43,7 @@
       <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
-      <!-- This and the next two are for io.yike.local.oneprocess, which runs with the services' libraries. -->
+      <!-- This and the next two are for io.yike.cli.oneprocess, which runs with the services' libraries. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
       <scope>provided</scope>

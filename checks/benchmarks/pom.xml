@@ -7,7 +7,7 @@
     <groupId>io.yike</groupId>
     <artifactId>yike</artifactId>
     <version>${revision}</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>benchmarks</artifactId>

@@ -1,4 +1,4 @@
-package io.yike.local;
+package io.yike.cli;
 
 /// A PostgreSQL database and the role that owns it.
 public record DatabaseAddress(String jdbcUrl, String user, String password) {

@@ -3,6 +3,6 @@
 /// `engine` runs PostgreSQL, Redis and the AMQP broker, `process` supervises operating-system processes, `stack`
 /// combines the parts, and `cli` is the command line.
 @NullMarked
-package io.yike.local;
+package io.yike.cli;
 
 import org.jspecify.annotations.NullMarked;

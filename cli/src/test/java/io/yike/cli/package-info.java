@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local;
+package io.yike.cli;
 
 import org.jspecify.annotations.NullMarked;

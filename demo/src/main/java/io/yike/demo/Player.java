@@ -1,6 +1,6 @@
 package io.yike.demo;
 
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 
 /// A person of the demo city whose role a visitor can take.
 ///

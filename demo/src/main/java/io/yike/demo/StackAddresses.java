@@ -1,7 +1,7 @@
 package io.yike.demo;
 
-import io.yike.local.ClientCredentials;
-import io.yike.local.DatabaseAddress;
+import io.yike.cli.ClientCredentials;
+import io.yike.cli.DatabaseAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;

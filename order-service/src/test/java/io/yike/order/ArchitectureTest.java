@@ -23,7 +23,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.yike.order.api..",
+                    "io.yike.order.adapter..",
                     "io.yike.order.corrections..",
                     "io.yike.order.coupons..",
                     "io.yike.order.invoicing..",

@@ -33,7 +33,7 @@ final class ScreenCheck {
             Path.of("..", "gateway", "src", "main", "resources", "docs"));
 
     private static final List<Path> TESTS =
-            List.of(Path.of("..", "pages", "src", "test"), Path.of("..", "platform-tests", "src", "test"));
+            List.of(Path.of("..", "pages", "src", "test"), Path.of("..", "checks", "platform-tests", "src", "test"));
 
     private static final Pattern LOCATOR = Pattern.compile("locator\\(\\s*(\")(.+?)\"");
     private static final Pattern RULE = Pattern.compile("(?m)^( *)(.+)[{,]$");

@@ -155,7 +155,7 @@ class BenchmarksTest {
     /// `routes`, `bins` and `sites` read instances from files, so their own tests start them on small ones.
     @Test
     void theDrillOfBenchmarksStartsEveryOne() throws IOException {
-        String steps = Files.readString(Path.of("../.ci/steps"));
+        String steps = Files.readString(Path.of("../../.ci/steps"));
 
         assertThat(Benchmarks.commandLine().getSubcommands().keySet())
                 .filteredOn(name -> !steps.contains("./yike bench " + name))

@@ -1,10 +1,10 @@
-package io.yike.platform;
+package io.yike.drills;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.demo.cli.InvariantChecker;
-import io.yike.local.cli.Yike;
-import io.yike.platform.check.DemoChecks;
+import io.yike.cli.commands.Yike;
+import io.yike.drills.check.DemoChecks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform;
+package io.yike.drills;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,17 @@
-package io.yike.platform;
+package io.yike.platformtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.yike.cli.backup.Activity;
+import io.yike.cli.backup.CreateBackup;
+import io.yike.cli.backup.Overrides;
+import io.yike.cli.backup.RestoreBackup;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.SupervisorLock;
+import io.yike.cli.stack.Wiring;
 import io.yike.contracts.order.model.OrderJson;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.SyntheticCity;
@@ -10,18 +19,9 @@ import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.stack.LocalStack;
-import io.yike.local.backup.Activity;
-import io.yike.local.backup.CreateBackup;
-import io.yike.local.backup.Overrides;
-import io.yike.local.backup.RestoreBackup;
-import io.yike.local.engine.Folders;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.SupervisorLock;
-import io.yike.local.stack.Wiring;
-import io.yike.platform.check.Leaks;
-import io.yike.platform.check.StackCheck;
-import io.yike.platform.check.StockSnapshot;
+import io.yike.drills.check.Leaks;
+import io.yike.drills.check.StackCheck;
+import io.yike.drills.check.StockSnapshot;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -45,7 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class BackupIT {
 
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path FOLDER = Path.of("target", "backup").toAbsolutePath();
     private static final Clock CLOCK = Clock.systemUTC();
     private static final long SEED = 1;

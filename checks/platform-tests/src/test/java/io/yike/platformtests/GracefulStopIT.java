@@ -1,12 +1,12 @@
-package io.yike.platform;
+package io.yike.platformtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.yike.cli.ClientCredentials;
+import io.yike.cli.stack.DataFolder;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.stack.LocalStack;
-import io.yike.local.ClientCredentials;
-import io.yike.local.stack.DataFolder;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @TestMethodOrder(OrderAnnotation.class)
 class GracefulStopIT {
 
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
     private static final Duration RECOVERS_WITHIN = Duration.ofMinutes(3);
 
     private final RecordingNarrator log = new RecordingNarrator();

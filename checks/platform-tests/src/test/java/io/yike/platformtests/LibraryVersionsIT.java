@@ -1,4 +1,4 @@
-package io.yike.platform;
+package io.yike.platformtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,7 +63,7 @@ class LibraryVersionsIT {
 
     private static List<Path> serviceJars() throws IOException {
         var jars = new ArrayList<Path>();
-        try (var modules = Files.newDirectoryStream(Path.of(".."), "{*-service,gateway}")) {
+        try (var modules = Files.newDirectoryStream(Path.of("../.."), "{*-service,gateway}")) {
             for (Path module : modules) {
                 try (var built = Files.newDirectoryStream(module.resolve("target"), "*-[0-9]*{[0-9],SNAPSHOT}.jar")) {
                     built.forEach(jars::add);

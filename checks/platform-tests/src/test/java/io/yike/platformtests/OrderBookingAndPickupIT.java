@@ -1,14 +1,14 @@
-package io.yike.platform;
+package io.yike.platformtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.Wiring;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.stack.LocalStack;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.Wiring;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "yike.long", matches = "true")
 class OrderBookingAndPickupIT {
 
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
     private static final int MOST_DAYS = 5;
 
     @Test

@@ -1,7 +1,7 @@
-package io.yike.platform;
+package io.yike.platformtests;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.CancellableWait;
-import io.yike.local.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

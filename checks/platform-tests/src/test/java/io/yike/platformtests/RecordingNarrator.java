@@ -1,7 +1,7 @@
-package io.yike.platform;
+package io.yike.platformtests;
 
-import io.yike.local.process.Part;
-import io.yike.local.stack.Narrator;
+import io.yike.cli.process.Part;
+import io.yike.cli.stack.Narrator;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,15 +1,15 @@
-package io.yike.platform;
+package io.yike.platformtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.yike.cli.ClientCredentials;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.GatewayClient;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.Wiring;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.stack.LocalStack;
-import io.yike.local.ClientCredentials;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.GatewayClient;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.Wiring;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -50,7 +50,7 @@ class RetiringIT {
         var data = new DataFolder(Path.of("target", "retiring"));
         data.wipe();
         stack = new LocalStack(
-                Path.of("..").toAbsolutePath().normalize(),
+                Path.of("../..").toAbsolutePath().normalize(),
                 data,
                 Layout.QUICK,
                 Map.of("YIKE_SANDBOX_PLATFORMS", ""),

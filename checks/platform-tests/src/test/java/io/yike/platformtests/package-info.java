@@ -1,5 +1,5 @@
 /// Tests of the whole platform, run from the jars of this build.
 @NullMarked
-package io.yike.platform;
+package io.yike.platformtests;
 
 import org.jspecify.annotations.NullMarked;

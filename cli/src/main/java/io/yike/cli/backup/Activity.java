@@ -1,6 +1,6 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
-import io.yike.local.stack.Narrator;
+import io.yike.cli.stack.Narrator;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 

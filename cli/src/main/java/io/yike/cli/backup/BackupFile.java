@@ -1,4 +1,4 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import java.io.EOFException;
 import java.io.FilterInputStream;

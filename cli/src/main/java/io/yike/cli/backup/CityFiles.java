@@ -1,7 +1,7 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
-import io.yike.local.engine.Folders;
-import io.yike.local.stack.DataFolder;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.stack.DataFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.Folders;
-import io.yike.local.stack.ComposeProject;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.ServiceMigrations;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.stack.ComposeProject;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.ServiceMigrations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

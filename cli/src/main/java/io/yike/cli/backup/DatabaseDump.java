@@ -1,4 +1,4 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import java.io.IOException;
 import java.sql.SQLException;

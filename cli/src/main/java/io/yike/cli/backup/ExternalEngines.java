@@ -1,16 +1,16 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ShutdownSignalException;
-import io.yike.local.engine.AmqpAddress;
-import io.yike.local.settings.Setting;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.ExternalRedis;
-import io.yike.local.stack.Secrets;
+import io.yike.cli.engine.AmqpAddress;
+import io.yike.cli.settings.Setting;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.ExternalRedis;
+import io.yike.cli.stack.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

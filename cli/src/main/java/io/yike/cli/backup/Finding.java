@@ -1,4 +1,4 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import java.math.BigDecimal;
 import java.util.Currency;

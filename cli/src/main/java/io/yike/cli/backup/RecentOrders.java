@@ -1,8 +1,8 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.invariants.Agreement;
-import io.yike.local.invariants.Database;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.invariants.Agreement;
+import io.yike.cli.invariants.Database;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

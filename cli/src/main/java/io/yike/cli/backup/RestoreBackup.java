@@ -1,14 +1,14 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
-import io.yike.local.engine.Folders;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.BuildVersion;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Databases;
-import io.yike.local.stack.Leftovers;
-import io.yike.local.stack.ServiceMigrations;
-import io.yike.local.stack.StartFailed;
-import io.yike.local.stack.SupervisorLock;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.BuildVersion;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Databases;
+import io.yike.cli.stack.Leftovers;
+import io.yike.cli.stack.ServiceMigrations;
+import io.yike.cli.stack.StartFailed;
+import io.yike.cli.stack.SupervisorLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

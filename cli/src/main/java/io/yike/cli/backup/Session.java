@@ -1,6 +1,6 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
-import io.yike.local.DatabaseAddress;
+import io.yike.cli.DatabaseAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

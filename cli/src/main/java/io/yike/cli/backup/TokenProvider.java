@@ -1,8 +1,8 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
-import io.yike.local.settings.Setting;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.DataFolder;
+import io.yike.cli.settings.Setting;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.DataFolder;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

@@ -1,4 +1,4 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import java.util.concurrent.Callable;
 

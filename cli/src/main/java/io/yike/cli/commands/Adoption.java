@@ -1,12 +1,12 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Databases;
-import io.yike.local.stack.FolderKind;
-import io.yike.local.stack.Narrator;
-import io.yike.local.stack.Secrets;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Databases;
+import io.yike.cli.stack.FolderKind;
+import io.yike.cli.stack.Narrator;
+import io.yike.cli.stack.Secrets;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

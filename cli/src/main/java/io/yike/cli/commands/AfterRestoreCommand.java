@@ -1,9 +1,9 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.backup.Activity;
-import io.yike.local.backup.AfterRestore;
-import io.yike.local.backup.RestoreReport;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.backup.Activity;
+import io.yike.cli.backup.AfterRestore;
+import io.yike.cli.backup.RestoreReport;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.backup.Activity;
-import io.yike.local.backup.CreateBackup;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.backup.Activity;
+import io.yike.cli.backup.CreateBackup;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.backup.Activity;
+import io.yike.cli.backup.Activity;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 

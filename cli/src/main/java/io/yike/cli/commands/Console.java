@@ -1,7 +1,7 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.process.Part;
-import io.yike.local.stack.Narrator;
+import io.yike.cli.process.Part;
+import io.yike.cli.stack.Narrator;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.stack.DataFolder;
+import io.yike.cli.stack.DataFolder;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -1,10 +1,10 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.process.StopPolicy;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.FolderKind;
-import io.yike.local.stack.Leftovers;
-import io.yike.local.stack.SupervisorLock;
+import io.yike.cli.process.StopPolicy;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.FolderKind;
+import io.yike.cli.stack.Leftovers;
+import io.yike.cli.stack.SupervisorLock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.stack.GatewayClient;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.stack.GatewayClient;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;

@@ -1,7 +1,7 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.cli.LogLines.Line;
-import io.yike.local.process.LogFiles;
+import io.yike.cli.commands.LogLines.Line;
+import io.yike.cli.process.LogFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,8 +1,8 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.settings.Setting;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.Secrets;
+import io.yike.cli.settings.Setting;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.Secrets;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

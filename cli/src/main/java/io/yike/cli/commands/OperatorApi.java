@@ -1,9 +1,9 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.ClientCredentials;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.GatewayClient;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.ClientCredentials;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.GatewayClient;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.net.URI;
 import tools.jackson.core.JacksonException;

@@ -1,9 +1,9 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.process.SystemProperty;
-import io.yike.local.stack.BillOfMaterials;
-import io.yike.local.stack.BuildVersion;
-import io.yike.local.stack.ReleaseArchive;
+import io.yike.cli.process.SystemProperty;
+import io.yike.cli.stack.BillOfMaterials;
+import io.yike.cli.stack.BuildVersion;
+import io.yike.cli.stack.ReleaseArchive;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;

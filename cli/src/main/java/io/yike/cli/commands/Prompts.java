@@ -1,6 +1,6 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.settings.InvalidSettings;
+import io.yike.cli.settings.InvalidSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;

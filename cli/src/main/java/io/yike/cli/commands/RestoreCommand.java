@@ -1,15 +1,15 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.backup.Activity;
-import io.yike.local.backup.AfterRestore;
-import io.yike.local.backup.BackupFile;
-import io.yike.local.backup.Manifest;
-import io.yike.local.backup.Overrides;
-import io.yike.local.backup.RestoreBackup;
-import io.yike.local.backup.RestoreReport;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.backup.Activity;
+import io.yike.cli.backup.AfterRestore;
+import io.yike.cli.backup.BackupFile;
+import io.yike.cli.backup.Manifest;
+import io.yike.cli.backup.Overrides;
+import io.yike.cli.backup.RestoreBackup;
+import io.yike.cli.backup.RestoreReport;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.process.JdkAdvisory;
-import io.yike.local.settings.HeapLimit;
-import io.yike.local.settings.Setting;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.CityStack;
-import io.yike.local.stack.GatewayClient;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.process.JdkAdvisory;
+import io.yike.cli.settings.HeapLimit;
+import io.yike.cli.settings.Setting;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.CityStack;
+import io.yike.cli.stack.GatewayClient;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;

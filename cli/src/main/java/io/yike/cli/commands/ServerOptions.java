@@ -1,7 +1,7 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.stack.Databases;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.stack.Databases;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.HealthProbe;
-import io.yike.local.process.PartRecord;
-import io.yike.local.stack.SupervisorLock;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.HealthProbe;
+import io.yike.cli.process.PartRecord;
+import io.yike.cli.stack.SupervisorLock;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;

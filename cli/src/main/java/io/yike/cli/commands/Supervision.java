@@ -1,11 +1,11 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.backup.RestoreBackup;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.FolderKind;
-import io.yike.local.stack.Leftovers;
-import io.yike.local.stack.StartFailed;
-import io.yike.local.stack.SupervisorLock;
+import io.yike.cli.backup.RestoreBackup;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.FolderKind;
+import io.yike.cli.stack.Leftovers;
+import io.yike.cli.stack.StartFailed;
+import io.yike.cli.stack.SupervisorLock;
 import java.io.IOException;
 import java.nio.file.Files;
 

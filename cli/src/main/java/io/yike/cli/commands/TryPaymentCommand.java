@@ -1,7 +1,7 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.stack.PaymentTrialProcess;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.stack.PaymentTrialProcess;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
-import io.yike.local.stack.BuildVersion;
+import io.yike.cli.stack.BuildVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;

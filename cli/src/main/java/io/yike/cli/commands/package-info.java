@@ -1,5 +1,5 @@
 /// The `yike` command and its subcommands.
 @NullMarked
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import org.jspecify.annotations.NullMarked;

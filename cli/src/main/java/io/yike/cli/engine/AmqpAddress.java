@@ -1,10 +1,10 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.PossibleAuthenticationFailureException;
-import io.yike.local.process.Health;
-import io.yike.local.process.HealthProbe;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.HealthProbe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;

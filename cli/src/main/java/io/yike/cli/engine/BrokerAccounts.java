@@ -1,4 +1,4 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 /// The two accounts of a broker that a stack starts. The services' account may do everything. The fleet bridges'
 /// account may only publish to the telemetry exchange.

@@ -1,9 +1,9 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.HealthProbe;
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.HealthProbe;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

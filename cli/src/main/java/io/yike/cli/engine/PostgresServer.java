@@ -1,7 +1,7 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import io.yike.engines.Binaries;
-import io.yike.local.DatabaseAddress;
+import io.yike.cli.DatabaseAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import java.net.MalformedURLException;
 import java.nio.file.Path;

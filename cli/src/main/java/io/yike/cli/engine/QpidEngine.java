@@ -1,10 +1,10 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.JavaProgram;
-import io.yike.local.process.JvmOptions;
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.JavaProgram;
+import io.yike.cli.process.JvmOptions;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public record QpidEngine(Path folder, Path log, int port, BrokerAccounts account
         flags.add("-XX:TieredStopAtLevel=1");
         flags.add("-Dderby.stream.error.file=" + folder.resolve("derby.log"));
         var command = JavaProgram.onOwnClassPath(
-                "io.yike.local.engine.QpidBroker", flags, List.of(Integer.toString(port), folder.toString()));
+                "io.yike.cli.engine.QpidBroker", flags, List.of(Integer.toString(port), folder.toString()));
         var environment =
                 Map.of(QpidBroker.PASSWORD, accounts.password(), QpidBroker.BRIDGE_PASSWORD, accounts.bridgePassword());
         return new Launch(command, environment, folder, log);

@@ -1,9 +1,9 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
-import io.yike.local.process.StopPolicy;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.StopPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import io.yike.engines.Executables;
 import java.io.IOException;

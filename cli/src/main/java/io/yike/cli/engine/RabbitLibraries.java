@@ -1,4 +1,4 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import java.io.IOException;
 import java.nio.file.Files;

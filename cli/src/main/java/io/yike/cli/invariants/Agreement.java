@@ -1,7 +1,7 @@
-package io.yike.local.invariants;
+package io.yike.cli.invariants;
 
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

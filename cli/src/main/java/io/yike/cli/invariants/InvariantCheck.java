@@ -1,4 +1,4 @@
-package io.yike.local.invariants;
+package io.yike.cli.invariants;
 
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,6 +2,6 @@
 ///
 /// `yike after-restore` reports their violations. The module `drills` adds all other invariants.
 @NullMarked
-package io.yike.local.invariants;
+package io.yike.cli.invariants;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.yike.local.oneprocess;
+package io.yike.cli.oneprocess;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;

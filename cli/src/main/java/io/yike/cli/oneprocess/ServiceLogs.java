@@ -1,4 +1,4 @@
-package io.yike.local.oneprocess;
+package io.yike.cli.oneprocess;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;

@@ -1,5 +1,5 @@
 /// Runs all services in one JVM. These classes run in that JVM, with the services' libraries.
 @NullMarked
-package io.yike.local.oneprocess;
+package io.yike.cli.oneprocess;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 /// The result of a part's health check.
 public sealed interface Health {

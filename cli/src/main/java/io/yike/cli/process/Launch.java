@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 import io.yike.engines.Executables;
 import java.io.File;

@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 /// The stored record of a running part, by which another run of the command line finds it.
 ///

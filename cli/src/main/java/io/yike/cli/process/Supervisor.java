@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 /// Reads a system property that every JVM sets.
 public final class SystemProperty {

@@ -1,5 +1,5 @@
 /// Starts operating-system processes, finds them again, checks their health and stops them.
 @NullMarked
-package io.yike.local.process;
+package io.yike.cli.process;
 
 import org.jspecify.annotations.NullMarked;

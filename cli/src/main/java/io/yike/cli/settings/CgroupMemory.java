@@ -1,4 +1,4 @@
-package io.yike.local.settings;
+package io.yike.cli.settings;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.yike.local.settings;
+package io.yike.cli.settings;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;

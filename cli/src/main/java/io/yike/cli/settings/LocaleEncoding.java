@@ -1,6 +1,6 @@
-package io.yike.local.settings;
+package io.yike.cli.settings;
 
-import io.yike.local.process.SystemProperty;
+import io.yike.cli.process.SystemProperty;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.yike.local.settings;
+package io.yike.cli.settings;
 
 import io.yike.facts.Amount;
 import java.util.Currency;

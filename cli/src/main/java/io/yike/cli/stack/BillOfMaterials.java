@@ -1,6 +1,6 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.process.SystemProperty;
+import io.yike.cli.process.SystemProperty;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class BillOfMaterials {
                         "-B",
                         "-Dmaven.test.skip=true",
                         "-pl",
-                        modules + ",drills",
+                        modules + ",:drills",
                         "-am",
                         "cyclonedx:makeAggregateBom")
                 .directory(checkout.toFile())

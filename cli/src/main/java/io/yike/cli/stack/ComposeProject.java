@@ -1,9 +1,9 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import io.yike.facts.Amount;
-import io.yike.local.engine.Folders;
-import io.yike.local.settings.Setting;
-import io.yike.local.settings.Settings;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.settings.Setting;
+import io.yike.cli.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

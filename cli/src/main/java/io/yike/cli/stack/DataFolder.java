@@ -1,7 +1,7 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.engine.Folders;
-import io.yike.local.process.PartRecords;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.PartRecords;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

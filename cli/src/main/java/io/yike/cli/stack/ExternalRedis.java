@@ -1,8 +1,8 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.engine.RedisConnection;
-import io.yike.local.settings.Setting;
-import io.yike.local.settings.Settings;
+import io.yike.cli.engine.RedisConnection;
+import io.yike.cli.settings.Setting;
+import io.yike.cli.settings.Settings;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.engine.Folders;
-import io.yike.local.settings.Settings;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

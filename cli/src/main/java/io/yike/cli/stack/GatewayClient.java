@@ -1,6 +1,6 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -1,4 +1,4 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 /// How the services are spread over JVMs.
 public sealed interface Layout {

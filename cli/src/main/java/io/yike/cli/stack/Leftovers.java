@@ -1,7 +1,7 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.process.PartRecord;
-import io.yike.local.process.StopPolicy;
+import io.yike.cli.process.PartRecord;
+import io.yike.cli.process.StopPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.process.Progress;
+import io.yike.cli.process.Progress;
 
 /// Receives the progress of a stack's start and stop.
 public interface Narrator extends Progress {

@@ -1,13 +1,13 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.oneprocess.OneProcess;
-import io.yike.local.process.Health;
-import io.yike.local.process.JavaProgram;
-import io.yike.local.process.JvmOptions;
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
-import io.yike.local.process.StopPolicy;
-import io.yike.local.settings.HeapLimit;
+import io.yike.cli.oneprocess.OneProcess;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.JavaProgram;
+import io.yike.cli.process.JvmOptions;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.StopPolicy;
+import io.yike.cli.settings.HeapLimit;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -32,7 +32,7 @@ public record OneProcessPart(String name, List<ServicePart> services, Layout.One
     public static final String NAME = "services";
 
     /// A name instead of a class literal, because the class needs Spring, which the command line does not have.
-    private static final String MAIN = "io.yike.local.oneprocess.OneProcess";
+    private static final String MAIN = "io.yike.cli.oneprocess.OneProcess";
 
     OneProcessPart(List<ServicePart> services, Layout.OneProcess layout, DataFolder data) {
         this(NAME, services, layout, data);

@@ -1,10 +1,10 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.engine.Folders;
-import io.yike.local.process.JavaProgram;
-import io.yike.local.process.JvmOptions;
-import io.yike.local.settings.LocaleEncoding;
-import io.yike.local.settings.Settings;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.JavaProgram;
+import io.yike.cli.process.JvmOptions;
+import io.yike.cli.settings.LocaleEncoding;
+import io.yike.cli.settings.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import io.yike.engines.Binaries;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.PostgresEngine;
-import io.yike.local.engine.PostgresServer;
-import io.yike.local.engine.PostgresServer.Strategy;
-import io.yike.local.process.Ports;
-import io.yike.local.settings.Setting;
-import io.yike.local.settings.Settings;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.PostgresEngine;
+import io.yike.cli.engine.PostgresServer;
+import io.yike.cli.engine.PostgresServer.Strategy;
+import io.yike.cli.process.Ports;
+import io.yike.cli.settings.Setting;
+import io.yike.cli.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.Folders;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

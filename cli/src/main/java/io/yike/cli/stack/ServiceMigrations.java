@@ -1,4 +1,4 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import java.io.IOException;
 import java.nio.file.FileSystems;

@@ -1,10 +1,10 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.HealthProbe;
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
-import io.yike.local.process.StopPolicy;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.HealthProbe;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.StopPolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

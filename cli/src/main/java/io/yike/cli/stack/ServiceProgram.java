@@ -1,8 +1,8 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.engine.Folders;
-import io.yike.local.process.JavaProgram;
-import io.yike.local.process.JvmOptions;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.JavaProgram;
+import io.yike.cli.process.JvmOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

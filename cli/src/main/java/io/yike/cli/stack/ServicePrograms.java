@@ -1,7 +1,7 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.process.HealthProbe;
-import io.yike.local.process.Ports;
+import io.yike.cli.process.HealthProbe;
+import io.yike.cli.process.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.process.Supervisor;
+import io.yike.cli.process.Supervisor;
 
 /// The stack could not be started. The message is one clause for the console.
 public final class StartFailed extends Exception {

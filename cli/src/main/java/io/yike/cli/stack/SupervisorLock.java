@@ -1,7 +1,7 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.engine.Folders;
-import io.yike.local.process.ProcessIdentity;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.ProcessIdentity;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.AmqpAddress;
-import io.yike.local.settings.Settings;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.AmqpAddress;
+import io.yike.cli.settings.Settings;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

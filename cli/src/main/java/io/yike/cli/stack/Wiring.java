@@ -1,4 +1,4 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 /// How the parts of a stack reach each other: directly, or through the proxies of a chaos run or drill.
 @FunctionalInterface

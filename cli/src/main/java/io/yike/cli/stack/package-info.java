@@ -1,5 +1,5 @@
 /// Combines engines and services into a stack: addresses, secrets, programs and the start order.
 @NullMarked
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import org.jspecify.annotations.NullMarked;

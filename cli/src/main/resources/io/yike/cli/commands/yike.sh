@@ -54,4 +54,4 @@ export YIKE_HOME="$home" YIKE_BEGUN_AT="$begun"
 exec "$java/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UseBASE64Intrinsics -Xmx512m $small \
   --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
   -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
-  -cp "$home/lib/*" io.yike.local.cli.Yike "$@"
+  -cp "$home/lib/*" io.yike.cli.commands.Yike "$@"

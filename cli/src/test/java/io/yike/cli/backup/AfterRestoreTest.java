@@ -1,13 +1,13 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.backup.AfterRestore.Mode;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Databases;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.backup.AfterRestore.Mode;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Databases;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

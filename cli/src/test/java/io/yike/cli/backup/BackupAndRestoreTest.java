@@ -1,23 +1,23 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.BrokerAccounts;
-import io.yike.local.engine.PostgresEngine;
-import io.yike.local.engine.QpidEngine;
-import io.yike.local.engine.RedisEngine;
-import io.yike.local.process.PartRecords;
-import io.yike.local.process.Ports;
-import io.yike.local.process.Supervisor;
-import io.yike.local.stack.ComposeProject;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Databases;
-import io.yike.local.stack.Secrets;
-import io.yike.local.stack.SupervisorLock;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.BrokerAccounts;
+import io.yike.cli.engine.PostgresEngine;
+import io.yike.cli.engine.QpidEngine;
+import io.yike.cli.engine.RedisEngine;
+import io.yike.cli.process.PartRecords;
+import io.yike.cli.process.Ports;
+import io.yike.cli.process.Supervisor;
+import io.yike.cli.stack.ComposeProject;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Databases;
+import io.yike.cli.stack.Secrets;
+import io.yike.cli.stack.SupervisorLock;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,4 +1,4 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,13 +1,13 @@
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.PostgresEngine;
-import io.yike.local.process.PartRecords;
-import io.yike.local.process.Ports;
-import io.yike.local.process.Supervisor;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.PostgresEngine;
+import io.yike.cli.process.PartRecords;
+import io.yike.cli.process.Ports;
+import io.yike.cli.process.Supervisor;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

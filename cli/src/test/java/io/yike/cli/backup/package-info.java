@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local.backup;
+package io.yike.cli.backup;
 
 import org.jspecify.annotations.NullMarked;

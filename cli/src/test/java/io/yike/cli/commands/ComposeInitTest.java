@@ -1,8 +1,8 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.stack.ComposeProject;
+import io.yike.cli.stack.ComposeProject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,13 +1,13 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.yike.facts.Amount;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Databases;
-import io.yike.local.stack.FolderKind;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Databases;
+import io.yike.cli.stack.FolderKind;
 import io.yike.osm.ExtractWriter;
 import java.io.BufferedReader;
 import java.io.IOException;

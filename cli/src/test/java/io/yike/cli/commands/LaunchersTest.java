@@ -1,8 +1,8 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.process.SystemProperty;
+import io.yike.cli.process.SystemProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class LaunchersTest {
         script("checkout/.mvn/test", PRINT_PROPERTIES);
         script("checkout/.mvn/machine", Files.readString(Path.of("../.mvn/machine")));
         Path packaged =
-                script("package/bin/yike", Files.readString(Path.of("src/main/resources/io/yike/local/cli/yike.sh")));
+                script("package/bin/yike", Files.readString(Path.of("src/main/resources/io/yike/cli/commands/yike.sh")));
         Path checkout = script("checkout/yike", Files.readString(Path.of("../yike")));
 
         assertThat(run(locale, packaged, "serve")).contains("sun.jnu.encoding = UTF-8");
@@ -40,7 +40,7 @@ class LaunchersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"serve, cli", "backup, cli", "restore, cli", "try-payment, cli", "up, drills", "package, drills"})
+    @CsvSource({"serve, cli", "backup, cli", "restore, cli", "try-payment, cli", "up, demo", "up --exit, checks/drills", "package, checks/drills"})
     void buildTheDemoAndTheDrillsOnlyForTheirOwnCommands(String command, String module) throws Exception {
         script("jdk/bin/java", "#!/bin/sh\necho \"java $*\"\n");
         script("checkout/.mvn/machine", """
@@ -55,8 +55,8 @@ class LaunchersTest {
                 """);
         Path launcher = script("checkout/yike", Files.readString(Path.of("../yike")));
 
-        assertThat(run("LANG=", launcher, command)).contains("/%s/target/%1$s-1.jar:".formatted(module));
-        assertThat(Files.exists(folder.resolve("checkout/drills"))).isEqualTo(module.equals("drills"));
+        assertThat(run("LANG=", launcher, command)).contains("/%s/target/%s-1.jar:".formatted(module, Path.of(module).getFileName()));
+        assertThat(Files.exists(folder.resolve("checkout/checks"))).isEqualTo(module.equals("checks/drills"));
     }
 
     @Test
@@ -71,10 +71,11 @@ class LaunchersTest {
                 Files.writeString(file, text), PosixFilePermissions.fromString("rwx------"));
     }
 
-    private String run(String locale, Path launcher, String argument) throws Exception {
+    private String run(String locale, Path launcher, String arguments) throws Exception {
         var command = new ArrayList<>(List.of("env", "-i", "JAVA_HOME=" + folder.resolve("jdk")));
         command.addAll(List.of(locale.split(" ", -1)));
-        command.addAll(List.of(launcher.toString(), argument));
+        command.add(launcher.toString());
+        command.addAll(List.of(arguments.split(" ", -1)));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = process.inputReader().readAllAsString();
         assertThat(process.waitFor()).as(output).isZero();

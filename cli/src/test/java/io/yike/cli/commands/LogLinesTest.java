@@ -1,8 +1,8 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.cli.LogLines.Line;
+import io.yike.cli.commands.LogLines.Line;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.Secrets;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.Secrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

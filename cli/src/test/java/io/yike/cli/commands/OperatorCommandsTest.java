@@ -1,10 +1,10 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.FolderKind;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.FolderKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

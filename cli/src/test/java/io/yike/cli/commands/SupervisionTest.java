@@ -1,10 +1,10 @@
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.StartFailed;
-import io.yike.local.stack.SupervisorLock;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.StartFailed;
+import io.yike.cli.stack.SupervisorLock;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local.cli;
+package io.yike.cli.commands;
 
 import org.jspecify.annotations.NullMarked;

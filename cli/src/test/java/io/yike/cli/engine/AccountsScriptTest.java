@@ -1,12 +1,12 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
-import io.yike.local.process.Ports;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.yike.local.process.Ports;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.ExternalRedis;
-import io.yike.local.stack.Secrets;
+import io.yike.cli.process.Ports;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.ExternalRedis;
+import io.yike.cli.stack.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.yike.engines.Executables;
-import io.yike.local.process.Ports;
+import io.yike.cli.process.Ports;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,10 +1,10 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.process.Ports;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.yike.local.process.Part;
-import io.yike.local.process.Ports;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.Ports;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,9 +1,9 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.Ports;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

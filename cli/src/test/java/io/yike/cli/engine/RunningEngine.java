@@ -1,14 +1,14 @@
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.yike.engines.Binaries;
-import io.yike.local.process.Part;
-import io.yike.local.process.PartRecords;
-import io.yike.local.process.ProcessIdentity;
-import io.yike.local.process.RecordedProgress;
-import io.yike.local.process.Supervisor;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.PartRecords;
+import io.yike.cli.process.ProcessIdentity;
+import io.yike.cli.process.RecordedProgress;
+import io.yike.cli.process.Supervisor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local.engine;
+package io.yike.cli.engine;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.yike.local.oneprocess;
+package io.yike.cli.oneprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

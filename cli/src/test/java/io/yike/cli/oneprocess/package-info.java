@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local.oneprocess;
+package io.yike.cli.oneprocess;
 
 import org.jspecify.annotations.NullMarked;

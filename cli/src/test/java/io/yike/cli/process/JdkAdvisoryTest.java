@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +42,7 @@ class JdkAdvisoryTest {
     @ValueSource(
             strings = {
                 "../yike",
-                "src/main/resources/io/yike/local/cli/yike.sh",
+                "src/main/resources/io/yike/cli/commands/yike.sh",
                 "../deploy/Dockerfile",
                 "../deploy/compose",
                 "../docker-compose.yml"

@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +27,7 @@ class JvmOptionsTest {
                 .filter(line -> line.startsWith("| `"))
                 .map(row -> row.substring(0, row.indexOf('|', 1)))
                 .collect(Collectors.joining(" "));
-        String launcher = Files.readString(Path.of("src/main/resources/io/yike/local/cli/yike.sh"));
+        String launcher = Files.readString(Path.of("src/main/resources/io/yike/cli/commands/yike.sh"));
         String services = String.join(" ", JavaProgram.onClassPath("", "Main", JvmOptions.server(768), List.of()));
 
         assertThat(optionsIn(table)).isEqualTo(optionsIn(services + " " + launcher));

@@ -1,4 +1,4 @@
-package io.yike.local.process;
+package io.yike.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local.process;
+package io.yike.cli.process;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.yike.local.settings;
+package io.yike.cli.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

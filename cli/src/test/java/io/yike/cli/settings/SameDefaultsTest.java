@@ -1,8 +1,8 @@
-package io.yike.local.settings;
+package io.yike.cli.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.stack.Service;
+import io.yike.cli.stack.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

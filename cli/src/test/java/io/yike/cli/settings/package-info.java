@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local.settings;
+package io.yike.cli.settings;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,12 +1,12 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.yike.local.engine.MqttListener;
-import io.yike.local.engine.RabbitEngine;
-import io.yike.local.engine.RabbitInstallation;
-import io.yike.local.process.Ports;
+import io.yike.cli.engine.MqttListener;
+import io.yike.cli.engine.RabbitEngine;
+import io.yike.cli.engine.RabbitInstallation;
+import io.yike.cli.process.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.yike.local.settings.InvalidSettings;
-import io.yike.local.settings.Settings;
+import io.yike.cli.settings.InvalidSettings;
+import io.yike.cli.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.process.PartRecord;
-import io.yike.local.process.ProcessIdentity;
+import io.yike.cli.process.PartRecord;
+import io.yike.cli.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

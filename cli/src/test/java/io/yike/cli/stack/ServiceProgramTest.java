@@ -1,4 +1,4 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import org.jspecify.annotations.NullMarked;

@@ -36,7 +36,7 @@ import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.setup.CityOfficeSetup;
 import io.yike.demo.city.setup.StoreSetup;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -18,7 +18,7 @@ import io.yike.demo.city.district.Rider;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.setup.FacilitySetup;
 import io.yike.demo.stack.DemoPlatform;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import io.yike.travel.Coordinate;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.yike.demo.city;
 
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

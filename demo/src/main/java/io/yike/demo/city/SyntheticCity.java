@@ -26,7 +26,7 @@ import io.yike.demo.city.setup.CityOfficeSetup;
 import io.yike.demo.city.setup.CrewSetup;
 import io.yike.demo.city.setup.FacilitySetup;
 import io.yike.demo.city.setup.StoreSetup;
-import io.yike.local.stack.DataFolder;
+import io.yike.cli.stack.DataFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;

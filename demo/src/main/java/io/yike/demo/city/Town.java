@@ -9,7 +9,7 @@ import io.yike.demo.city.district.Rider.Fleet;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.district.Shop.Chain;
 import io.yike.demo.city.setup.StoreSetup;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.Map;

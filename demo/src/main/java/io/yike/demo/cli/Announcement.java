@@ -2,8 +2,8 @@ package io.yike.demo.cli;
 
 import io.yike.demo.DemoCity;
 import io.yike.demo.StackAddresses;
-import io.yike.local.engine.AmqpAddress;
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.AmqpAddress;
+import io.yike.cli.engine.Folders;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.yike.demo.cli;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
-import io.yike.local.engine.AmqpAddress;
+import io.yike.cli.engine.AmqpAddress;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.yike.demo.DemoCity;
 import io.yike.demo.ListenAddress;
 import io.yike.demo.Player;
 import io.yike.demo.StackAddresses;
-import io.yike.local.engine.AmqpAddress;
+import io.yike.cli.engine.AmqpAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

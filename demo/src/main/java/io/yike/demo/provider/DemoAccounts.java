@@ -1,6 +1,6 @@
 package io.yike.demo.provider;
 
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.yike.demo.stack;
 
-import io.yike.local.ClientCredentials;
-import io.yike.local.engine.Folders;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.GatewayClient;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.ClientCredentials;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.GatewayClient;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;

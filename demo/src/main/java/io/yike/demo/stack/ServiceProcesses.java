@@ -1,16 +1,16 @@
 package io.yike.demo.stack;
 
-import io.yike.local.process.Part;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Installation;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.OneProcessPart;
-import io.yike.local.stack.Service;
-import io.yike.local.stack.ServicePart;
-import io.yike.local.stack.ServiceProgram;
-import io.yike.local.stack.ServicePrograms;
-import io.yike.local.stack.StartFailed;
-import io.yike.local.stack.Variables;
+import io.yike.cli.process.Part;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Installation;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.OneProcessPart;
+import io.yike.cli.stack.Service;
+import io.yike.cli.stack.ServicePart;
+import io.yike.cli.stack.ServiceProgram;
+import io.yike.cli.stack.ServicePrograms;
+import io.yike.cli.stack.StartFailed;
+import io.yike.cli.stack.Variables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

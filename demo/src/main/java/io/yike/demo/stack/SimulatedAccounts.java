@@ -1,11 +1,11 @@
 package io.yike.demo.stack;
 
-import io.yike.local.process.HealthProbe;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.DemoPaymentAccounts;
-import io.yike.local.stack.Secrets;
-import io.yike.local.stack.Service;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.process.HealthProbe;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.DemoPaymentAccounts;
+import io.yike.cli.stack.Secrets;
+import io.yike.cli.stack.Service;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;

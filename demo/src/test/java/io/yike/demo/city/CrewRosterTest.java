@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

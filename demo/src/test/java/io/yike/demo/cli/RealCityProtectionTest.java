@@ -2,10 +2,10 @@ package io.yike.demo.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.cli.Yike;
-import io.yike.local.settings.Settings;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.FolderKind;
+import io.yike.cli.commands.Yike;
+import io.yike.cli.settings.Settings;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.FolderKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,8 +3,8 @@ package io.yike.demo.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.demo.StackAddresses;
-import io.yike.local.ClientCredentials;
-import io.yike.local.cli.Console;
+import io.yike.cli.ClientCredentials;
+import io.yike.cli.commands.Console;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

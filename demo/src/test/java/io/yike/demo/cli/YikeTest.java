@@ -2,7 +2,7 @@ package io.yike.demo.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.cli.Yike;
+import io.yike.cli.commands.Yike;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

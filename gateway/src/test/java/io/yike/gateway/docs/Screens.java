@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class Screens {
 
     private static final Path PAGES = Path.of("../pages/www");
-    private static final Path VISITED = Path.of("../platform-tests/src/test/resources/every-page.txt");
+    private static final Path VISITED = Path.of("../checks/platform-tests/src/test/resources/every-page.txt");
 
     /// The first guide of each app's reader, which stands for that reader's group in the manual's contents.
     private static final Map<String, String> GUIDES = Map.of(

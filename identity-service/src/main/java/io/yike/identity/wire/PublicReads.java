@@ -1,4 +1,4 @@
-package io.yike.identity.http;
+package io.yike.identity.wire;
 
 import java.util.stream.Stream;
 import org.springframework.context.annotation.Bean;

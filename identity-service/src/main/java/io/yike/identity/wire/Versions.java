@@ -1,4 +1,4 @@
-package io.yike.identity.http;
+package io.yike.identity.wire;
 
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.problem.Problem;

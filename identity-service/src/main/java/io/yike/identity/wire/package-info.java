@@ -1,5 +1,5 @@
 /// Checks and problem responses that several controllers share.
 @NullMarked
-package io.yike.identity.http;
+package io.yike.identity.wire;
 
 import org.jspecify.annotations.NullMarked;

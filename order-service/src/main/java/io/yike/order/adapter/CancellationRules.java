@@ -1,4 +1,4 @@
-package io.yike.order.api;
+package io.yike.order.adapter;
 
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;

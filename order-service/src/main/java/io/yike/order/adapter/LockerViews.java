@@ -1,4 +1,4 @@
-package io.yike.order.api;
+package io.yike.order.adapter;
 
 import io.yike.contracts.order.model.LockerAlternativeJson;
 import io.yike.contracts.order.model.LockerChoiceJson;

@@ -1,4 +1,4 @@
-package io.yike.order.api;
+package io.yike.order.adapter;
 
 import io.yike.contracts.order.model.PaymentInstructionJson;
 import io.yike.contracts.order.model.PlaceOrderRequestJson;

@@ -1,4 +1,4 @@
-package io.yike.order.api;
+package io.yike.order.adapter;
 
 import io.yike.contracts.order.model.PaymentJson;
 import io.yike.contracts.order.model.PaymentMethodJson;

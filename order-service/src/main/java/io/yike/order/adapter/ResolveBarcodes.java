@@ -1,4 +1,4 @@
-package io.yike.order.api;
+package io.yike.order.adapter;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.yike.kit.http.ServiceClients;

@@ -1,4 +1,4 @@
-package io.yike.recycling.pointsapi;
+package io.yike.recycling.adapter;
 
 import io.yike.contracts.recycling.api.MaterialsApi;
 import io.yike.contracts.recycling.model.CityMaterialEditJson;

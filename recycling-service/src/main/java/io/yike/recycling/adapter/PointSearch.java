@@ -1,4 +1,4 @@
-package io.yike.recycling.pointsapi;
+package io.yike.recycling.adapter;
 
 import io.yike.contracts.recycling.model.PointLevelJson;
 import io.yike.contracts.recycling.model.PointOrderJson;

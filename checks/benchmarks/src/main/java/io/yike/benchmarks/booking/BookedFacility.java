@@ -291,7 +291,7 @@ public final class BookedFacility implements AutoCloseable {
                 Kind.ROOM,
                 null,
                 new Resource.Profile(
-                        "Room " + id, Description.NONE, List.of(), List.of(), List.of(), rules, List.of(), null, null),
+                        "Room " + id, Description.NONE, List.of(), List.of(), List.of(), rules, List.of(), null, null, null),
                 false,
                 List.of(),
                 List.of(),

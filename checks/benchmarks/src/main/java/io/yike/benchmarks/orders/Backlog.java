@@ -1,9 +1,9 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.cli.DatabaseAddress;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
-import io.yike.local.DatabaseAddress;
 import java.io.IOException;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.yike.benchmarks.orders;
 
 import io.yike.benchmarks.Plot;
 import io.yike.benchmarks.Plot.Point;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.yike.benchmarks.orders;
 
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.yike.benchmarks.orders;
 
 import io.yike.benchmarks.InvalidInputException;
-import io.yike.platform.check.ProcessMemory;
+import io.yike.drills.check.ProcessMemory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.ApiResult;
 import io.yike.demo.city.api.Connection;
 import io.yike.facts.CityFacts;
-import io.yike.local.ClientCredentials;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.DayOfWeek;

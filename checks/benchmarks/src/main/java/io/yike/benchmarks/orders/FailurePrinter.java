@@ -1,7 +1,7 @@
 package io.yike.benchmarks.orders;
 
-import io.yike.local.process.Part;
-import io.yike.local.stack.Narrator;
+import io.yike.cli.process.Part;
+import io.yike.cli.stack.Narrator;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

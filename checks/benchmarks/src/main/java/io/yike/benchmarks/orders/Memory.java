@@ -1,6 +1,6 @@
 package io.yike.benchmarks.orders;
 
-import io.yike.platform.check.ProcessMemory;
+import io.yike.drills.check.ProcessMemory;
 import java.io.IOException;
 import java.util.List;
 

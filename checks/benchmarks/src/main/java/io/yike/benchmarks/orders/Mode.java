@@ -1,7 +1,7 @@
 package io.yike.benchmarks.orders;
 
-import io.yike.local.settings.HeapLimit;
-import io.yike.local.stack.Layout;
+import io.yike.cli.settings.HeapLimit;
+import io.yike.cli.stack.Layout;
 
 /// How a measured platform spreads its services over JVMs.
 enum Mode {

@@ -1,14 +1,14 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Secrets;
+import io.yike.cli.stack.StartFailed;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.stack.LocalStack;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Secrets;
-import io.yike.local.stack.StartFailed;
-import io.yike.platform.check.OpenOrders;
-import io.yike.platform.check.StackCheck;
+import io.yike.drills.check.OpenOrders;
+import io.yike.drills.check.StackCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;

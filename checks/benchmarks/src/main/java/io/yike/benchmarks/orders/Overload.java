@@ -3,7 +3,7 @@ package io.yike.benchmarks.orders;
 import io.yike.benchmarks.orders.FixedRateLoad.Response;
 import io.yike.demo.DemoCity.DayResult;
 import io.yike.demo.city.SyntheticCity;
-import io.yike.platform.check.OpenOrders;
+import io.yike.drills.check.OpenOrders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;

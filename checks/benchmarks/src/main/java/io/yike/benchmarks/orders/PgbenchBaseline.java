@@ -1,7 +1,7 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.cli.DatabaseAddress;
 import io.yike.engines.Executables;
-import io.yike.local.DatabaseAddress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,14 +1,14 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.Ports;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.StartFailed;
+import io.yike.cli.stack.Wiring;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.stack.LocalStack;
 import io.yike.demo.stack.StackOverrides;
-import io.yike.local.engine.Folders;
-import io.yike.local.process.Ports;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.StartFailed;
-import io.yike.local.stack.Wiring;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

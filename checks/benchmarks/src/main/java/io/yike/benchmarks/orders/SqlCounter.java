@@ -1,8 +1,8 @@
 package io.yike.benchmarks.orders;
 
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.stack.Secrets;
 import io.yike.demo.StackAddresses;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.stack.Secrets;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;

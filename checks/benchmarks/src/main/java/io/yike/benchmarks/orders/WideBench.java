@@ -1,8 +1,8 @@
 package io.yike.benchmarks.orders;
 
 import io.yike.benchmarks.orders.CostMeter.Cost;
-import io.yike.platform.fuzz.ApiContract;
-import io.yike.platform.fuzz.ApiContract.Operation;
+import io.yike.drills.fuzz.ApiContract;
+import io.yike.drills.fuzz.ApiContract.Operation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

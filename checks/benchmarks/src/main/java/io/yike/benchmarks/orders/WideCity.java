@@ -2,9 +2,9 @@ package io.yike.benchmarks.orders;
 
 import io.yike.benchmarks.orders.CostMeter.Cost;
 import io.yike.benchmarks.orders.CostMeter.Measured;
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
-import io.yike.local.ClientCredentials;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Clock;

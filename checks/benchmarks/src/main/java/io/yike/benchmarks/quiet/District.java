@@ -1,9 +1,9 @@
 package io.yike.benchmarks.quiet;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
-import io.yike.local.ClientCredentials;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.yike.benchmarks.quiet;
 
 import io.yike.benchmarks.orders.RunningPlatform;
+import io.yike.cli.stack.StartFailed;
 import io.yike.demo.city.api.Connection;
-import io.yike.local.stack.StartFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package io.yike.benchmarks.screens;
 
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.Folders;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

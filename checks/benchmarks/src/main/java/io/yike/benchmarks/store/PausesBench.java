@@ -1,7 +1,7 @@
 package io.yike.benchmarks.store;
 
-import io.yike.local.process.JavaProgram;
-import io.yike.local.process.JvmOptions;
+import io.yike.cli.process.JavaProgram;
+import io.yike.cli.process.JvmOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.yike.benchmarks.store;
 
+import io.yike.cli.engine.RedisEngine;
 import io.yike.engines.Binaries;
-import io.yike.local.engine.RedisEngine;
 import io.yike.store.ranking.IndexedStore;
 import io.yike.store.ranking.RankingRequest;
 import io.yike.travel.Coordinate;

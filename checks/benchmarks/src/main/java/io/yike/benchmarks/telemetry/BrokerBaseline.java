@@ -6,7 +6,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import io.yike.benchmarks.telemetry.SimulatedDevices.Message;
-import io.yike.local.engine.AmqpAddress;
+import io.yike.cli.engine.AmqpAddress;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

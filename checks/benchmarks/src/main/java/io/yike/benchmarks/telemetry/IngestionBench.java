@@ -3,7 +3,7 @@ package io.yike.benchmarks.telemetry;
 import com.rabbitmq.client.Channel;
 import io.yike.benchmarks.telemetry.SimulatedDevices.Message;
 import io.yike.benchmarks.telemetry.SimulatedDevices.Row;
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,19 +1,19 @@
 package io.yike.benchmarks.telemetry;
 
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.AmqpAddress;
+import io.yike.cli.engine.BrokerAccounts;
+import io.yike.cli.engine.ErlangPortMapper;
+import io.yike.cli.engine.PostgresEngine;
+import io.yike.cli.engine.QpidEngine;
+import io.yike.cli.engine.RabbitEngine;
+import io.yike.cli.engine.RabbitInstallation;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.HealthProbe;
+import io.yike.cli.process.JdkAdvisory;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.Ports;
 import io.yike.engines.Binaries;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.AmqpAddress;
-import io.yike.local.engine.BrokerAccounts;
-import io.yike.local.engine.ErlangPortMapper;
-import io.yike.local.engine.PostgresEngine;
-import io.yike.local.engine.QpidEngine;
-import io.yike.local.engine.RabbitEngine;
-import io.yike.local.engine.RabbitInstallation;
-import io.yike.local.process.Health;
-import io.yike.local.process.HealthProbe;
-import io.yike.local.process.JdkAdvisory;
-import io.yike.local.process.Part;
-import io.yike.local.process.Ports;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -86,7 +86,8 @@ final class RecyclingStack implements AutoCloseable {
                             RecyclingStack.class.getProtectionDomain().getCodeSource())
                     .getLocation());
             Path classes = Path.of(here.toURI());
-            Path target = classes.resolve("../../../recycling-service/target").normalize();
+            Path target =
+                    classes.resolve("../../../../recycling-service/target").normalize();
             try (var jars = Files.newDirectoryStream(target, "recycling-service-*[0-9T].jar")) {
                 Iterator<Path> found = jars.iterator();
                 if (found.hasNext()) {

@@ -14,7 +14,7 @@ class ScaledSettingsTest {
 
     @Test
     void scalesTheDefaultsThatTheManualLists() throws IOException {
-        List<String> manual = Files.readAllLines(Path.of("../docs/operate/configuration.md"));
+        List<String> manual = Files.readAllLines(Path.of("../../docs/operate/configuration.md"));
         for (Map<String, String> defaults : List.of(ScaledSettings.TIMEOUTS, ScaledSettings.INTERVALS)) {
             defaults.forEach((key, time) -> assertThat(manual)
                     .filteredOn(line -> line.startsWith("| `" + key + "` |"))

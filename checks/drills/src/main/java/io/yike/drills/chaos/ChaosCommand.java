@@ -1,15 +1,15 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.cli.BrokerOption;
-import io.yike.local.cli.AddedCommand;
-import io.yike.local.cli.Console;
-import io.yike.local.cli.DataOption;
-import io.yike.local.cli.Supervision;
-import io.yike.local.cli.Yike;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.StartFailed;
-import io.yike.platform.check.DemoChecks;
+import io.yike.cli.commands.AddedCommand;
+import io.yike.cli.commands.Console;
+import io.yike.cli.commands.DataOption;
+import io.yike.cli.commands.Supervision;
+import io.yike.cli.commands.Yike;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.StartFailed;
+import io.yike.drills.check.DemoChecks;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 /// A fault that a proxy injects into a connection.
 enum ConnectionFault {

@@ -1,4 +1,4 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Address;
@@ -10,9 +10,9 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.district.SeededRandom;
-import io.yike.local.engine.AmqpAddress;
-import io.yike.platform.history.Entry;
-import io.yike.platform.history.History;
+import io.yike.cli.engine.AmqpAddress;
+import io.yike.drills.history.Entry;
+import io.yike.drills.history.History;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Clock;

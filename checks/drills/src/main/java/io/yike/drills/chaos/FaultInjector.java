@@ -1,13 +1,13 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.stack.LocalStack;
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.chaos.FaultPlan.Planned;
-import io.yike.platform.chaos.Links.Link;
-import io.yike.platform.history.Entry;
-import io.yike.platform.history.History;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.chaos.FaultPlan.Planned;
+import io.yike.drills.chaos.Links.Link;
+import io.yike.drills.history.Entry;
+import io.yike.drills.history.History;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;

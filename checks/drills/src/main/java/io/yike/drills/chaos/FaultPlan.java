@@ -1,4 +1,4 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import io.yike.demo.city.district.SeededRandom;
 import java.time.Duration;

@@ -1,7 +1,7 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import io.yike.demo.StackAddresses;
-import io.yike.local.DatabaseAddress;
+import io.yike.cli.DatabaseAddress;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Collection;

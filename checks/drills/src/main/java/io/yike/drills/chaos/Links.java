@@ -1,6 +1,6 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
-import io.yike.local.stack.Wiring;
+import io.yike.cli.stack.Wiring;
 import io.yike.proxy.TcpProxy;
 import java.net.URI;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import io.yike.proxy.TcpProxy.Direction;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.util.List;
 
 /// The invariants for which every chaos run creates rows. Without any, an invariant holds but proves nothing.

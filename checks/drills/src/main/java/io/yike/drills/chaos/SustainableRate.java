@@ -1,4 +1,4 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import java.time.Duration;
 import java.util.Locale;

@@ -4,6 +4,6 @@
 /// [FaultInjector] follow a [FaultPlan]. Events arrive twice ([EventDuplicator]) and out of order ([HeldEvents]).
 /// Afterwards every acknowledged request and every invariant is checked against the databases ([ChaosReport]).
 @NullMarked
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
-import io.yike.local.invariants.Database;
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.Database;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

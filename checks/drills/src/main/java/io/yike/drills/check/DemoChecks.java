@@ -1,14 +1,14 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import io.yike.demo.StackAddresses;
 import io.yike.demo.cli.InvariantChecker;
-import io.yike.local.cli.Console;
-import io.yike.local.cli.DataOption;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Secrets;
-import io.yike.platform.trace.OrderTrace;
-import io.yike.platform.trace.TraceCollector;
+import io.yike.cli.commands.Console;
+import io.yike.cli.commands.DataOption;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Secrets;
+import io.yike.drills.trace.OrderTrace;
+import io.yike.drills.trace.TraceCollector;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import io.yike.demo.StackAddresses;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.invariants.Database;
-import io.yike.local.invariants.InvariantCheck;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.invariants.Database;
+import io.yike.cli.invariants.InvariantCheck;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

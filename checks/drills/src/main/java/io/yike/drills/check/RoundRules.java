@@ -1,6 +1,6 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
-import io.yike.local.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Harm;
 import java.util.List;
 
 /// The invariants of group-buying rounds. [ProviderCheck] and [WalletRules] compare their orders' money with the

@@ -1,6 +1,6 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
-import io.yike.local.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Harm;
 
 /// An invariant within one database.
 ///

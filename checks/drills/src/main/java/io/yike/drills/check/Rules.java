@@ -1,4 +1,4 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import io.yike.demo.StackAddresses;
-import io.yike.local.invariants.Agreement;
-import io.yike.local.invariants.Database;
-import io.yike.local.invariants.InvariantCheck;
+import io.yike.cli.invariants.Agreement;
+import io.yike.cli.invariants.Database;
+import io.yike.cli.invariants.InvariantCheck;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Clock;

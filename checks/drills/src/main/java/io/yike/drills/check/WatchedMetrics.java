@@ -1,4 +1,4 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import java.io.IOException;
 import java.net.URI;

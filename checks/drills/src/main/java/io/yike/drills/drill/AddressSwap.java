@@ -1,6 +1,6 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.stack.Service;
+import io.yike.cli.stack.Service;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -1,8 +1,8 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.stack.StackOverrides;
-import io.yike.local.stack.Layout;
-import io.yike.platform.drill.RabbitCluster.Queue;
+import io.yike.cli.stack.Layout;
+import io.yike.drills.drill.RabbitCluster.Queue;
 import java.util.List;
 import picocli.CommandLine.Command;
 

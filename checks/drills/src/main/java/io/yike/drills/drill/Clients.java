@@ -1,4 +1,4 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.city.SyntheticCity;
 import java.util.function.BooleanSupplier;

@@ -1,8 +1,8 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.cli.DataOption;
-import io.yike.local.stack.Service;
-import io.yike.platform.check.DeliveredOrders;
+import io.yike.cli.commands.DataOption;
+import io.yike.cli.stack.Service;
+import io.yike.drills.check.DeliveredOrders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

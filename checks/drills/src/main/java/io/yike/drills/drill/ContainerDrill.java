@@ -1,10 +1,10 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.StackAddresses;
-import io.yike.local.cli.DataOption;
-import io.yike.local.engine.AmqpAddress;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Service;
+import io.yike.cli.commands.DataOption;
+import io.yike.cli.engine.AmqpAddress;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Service;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,10 +1,10 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.stack.StackOverrides;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.RabbitInstallation;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.RabbitInstallation;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

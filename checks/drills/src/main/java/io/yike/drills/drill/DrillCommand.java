@@ -1,7 +1,7 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.cli.AddedCommand;
-import io.yike.local.cli.Yike;
+import io.yike.cli.commands.AddedCommand;
+import io.yike.cli.commands.Yike;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;

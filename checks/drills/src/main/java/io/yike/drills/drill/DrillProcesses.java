@@ -1,12 +1,12 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
-import io.yike.local.process.StopPolicy;
-import io.yike.local.process.Supervisor;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Narrator;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
+import io.yike.cli.process.StopPolicy;
+import io.yike.cli.process.Supervisor;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Narrator;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,8 +1,8 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.cli.Yike;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.history.RunCheck;
+import io.yike.cli.commands.Yike;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.history.RunCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.cli.Console;
-import io.yike.local.cli.Yike;
-import io.yike.local.engine.Folders;
-import io.yike.local.stack.DataFolder;
-import io.yike.platform.check.DemoChecks;
+import io.yike.cli.commands.Console;
+import io.yike.cli.commands.Yike;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.stack.DataFolder;
+import io.yike.drills.check.DemoChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

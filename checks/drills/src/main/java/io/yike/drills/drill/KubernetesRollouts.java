@@ -1,6 +1,6 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.cli.DataOption;
+import io.yike.cli.commands.DataOption;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,12 +1,13 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The release that the drills upgrade from. The file `.ci/last-release` names its commit.
 final class LastRelease {
@@ -16,17 +17,21 @@ final class LastRelease {
 
     private LastRelease() {}
 
-    /// The folder with the jars of the demo and its libraries, in a built checkout or an unpacked package.
+    /// The folder with the jars of the demo and its libraries, in an unpacked package or a built checkout. Release
+    /// 0.8.0 has `drills` at its root.
     static Path libraries(Path folder) {
-        Path packaged = folder.resolve("lib");
-        return Files.isDirectory(packaged) ? packaged : folder.resolve("drills/target/lib");
+        return Stream.of("lib", "checks/drills/target/lib")
+                .map(folder::resolve)
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElse(folder.resolve("drills/target/lib"));
     }
 
     /// Builds the release's services and demo from the checkout's Git history, or returns the result of an earlier
     /// build.
     static Path build(Path checkout, List<String> services, DrillRun run) throws IOException, InterruptedException {
         var commit = Files.readString(checkout.resolve(".ci/last-release")).strip();
-        var folder = checkout.resolve("drills/target/release-" + commit);
+        var folder = checkout.resolve("checks/drills/target/release-" + commit);
         var built = folder.resolve(".built-with-demo");
         if (Files.exists(built)) {
             return folder;
@@ -60,7 +65,7 @@ final class LastRelease {
                                 folder.resolve("pom.xml").toString(),
                                 "-Dmaven.test.skip=true",
                                 "-pl",
-                                String.join(",", services) + ",drills",
+                                String.join(",", services) + ",:drills",
                                 "-am",
                                 "package"),
                         Map.of("JAVA_HOME", String.valueOf(System.getProperty("java.home"))),

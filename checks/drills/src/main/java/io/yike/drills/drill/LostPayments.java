@@ -1,6 +1,6 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.platform.check.SimulatorClient;
+import io.yike.drills.check.SimulatorClient;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import java.io.IOException;
 import java.nio.file.Files;

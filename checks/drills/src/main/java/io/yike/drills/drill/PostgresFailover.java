@@ -1,6 +1,6 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.process.StopPolicy;
+import io.yike.cli.process.StopPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

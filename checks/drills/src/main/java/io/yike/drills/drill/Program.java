@@ -1,8 +1,8 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.engines.Executables;
 import io.yike.engines.InstalledEngines;
-import io.yike.local.engine.RabbitInstallation;
+import io.yike.cli.engine.RabbitInstallation;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

@@ -1,13 +1,13 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.engine.BrokerAccounts;
-import io.yike.local.engine.ErlangPortMapper;
-import io.yike.local.engine.Folders;
-import io.yike.local.engine.RabbitEngine;
-import io.yike.local.engine.RabbitInstallation;
-import io.yike.local.process.Launch;
-import io.yike.local.process.StopPolicy;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.engine.BrokerAccounts;
+import io.yike.cli.engine.ErlangPortMapper;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.engine.RabbitEngine;
+import io.yike.cli.engine.RabbitInstallation;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.StopPolicy;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,13 +1,13 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.stack.StackOverrides;
-import io.yike.local.engine.Folders;
-import io.yike.local.engine.PostgresEngine;
-import io.yike.local.engine.RedisConnection;
-import io.yike.local.engine.RedisEngine;
-import io.yike.local.process.Launch;
-import io.yike.local.process.StopPolicy;
-import io.yike.local.stack.StartFailed;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.engine.PostgresEngine;
+import io.yike.cli.engine.RedisConnection;
+import io.yike.cli.engine.RedisEngine;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.StopPolicy;
+import io.yike.cli.stack.StartFailed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.stack.LocalStack;
 import io.yike.demo.stack.StackOverrides;
-import io.yike.local.cli.DataOption;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.Service;
+import io.yike.cli.commands.DataOption;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.Service;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

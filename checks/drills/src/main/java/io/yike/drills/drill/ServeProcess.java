@@ -1,11 +1,11 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.process.Launch;
-import io.yike.local.process.LogFiles;
-import io.yike.local.process.PartRecord;
-import io.yike.local.process.ProcessIdentity;
-import io.yike.local.process.StopPolicy;
-import io.yike.local.stack.Leftovers;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.LogFiles;
+import io.yike.cli.process.PartRecord;
+import io.yike.cli.process.ProcessIdentity;
+import io.yike.cli.process.StopPolicy;
+import io.yike.cli.stack.Leftovers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.process.SystemProperty;
+import io.yike.cli.process.SystemProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
-import io.yike.local.DatabaseAddress;
+import io.yike.cli.DatabaseAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

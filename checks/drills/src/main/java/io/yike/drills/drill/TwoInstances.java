@@ -1,10 +1,10 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.stack.StackOverrides;
-import io.yike.local.process.StopPolicy;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.Service;
-import io.yike.platform.check.ProcessMemory;
+import io.yike.cli.process.StopPolicy;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.Service;
+import io.yike.drills.check.ProcessMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

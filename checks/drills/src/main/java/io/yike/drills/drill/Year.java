@@ -1,15 +1,15 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import io.yike.demo.city.OrderRequests;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.stack.StackOverrides;
-import io.yike.local.engine.PostgresEngine;
-import io.yike.local.engine.PostgresServer;
-import io.yike.local.engine.RedisEngine;
-import io.yike.platform.year.HistoryFill;
-import io.yike.platform.year.ListLatencies;
-import io.yike.platform.year.ListLatencies.Latency;
-import io.yike.platform.year.ListRequests;
+import io.yike.cli.engine.PostgresEngine;
+import io.yike.cli.engine.PostgresServer;
+import io.yike.cli.engine.RedisEngine;
+import io.yike.drills.year.HistoryFill;
+import io.yike.drills.year.ListLatencies;
+import io.yike.drills.year.ListLatencies.Latency;
+import io.yike.drills.year.ListRequests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

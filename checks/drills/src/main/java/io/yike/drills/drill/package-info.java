@@ -3,6 +3,6 @@
 /// [DrillCommand] lists the drills. Each [Drill] is a script against a [DrillRun], which starts the platform, places
 /// orders and checks the invariants. [DrillReport] is the outcome.
 @NullMarked
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import org.jspecify.annotations.NullMarked;

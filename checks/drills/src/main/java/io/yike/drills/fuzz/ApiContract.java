@@ -1,4 +1,4 @@
-package io.yike.platform.fuzz;
+package io.yike.drills.fuzz;
 
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;

@@ -1,8 +1,8 @@
-package io.yike.platform.fuzz;
+package io.yike.drills.fuzz;
 
-import io.yike.platform.fuzz.ApiContract.Operation;
-import io.yike.platform.fuzz.FuzzReport.Finding;
-import io.yike.platform.fuzz.HostileRequests.Request;
+import io.yike.drills.fuzz.ApiContract.Operation;
+import io.yike.drills.fuzz.FuzzReport.Finding;
+import io.yike.drills.fuzz.HostileRequests.Request;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

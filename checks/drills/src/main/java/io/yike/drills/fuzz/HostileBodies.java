@@ -1,6 +1,6 @@
-package io.yike.platform.fuzz;
+package io.yike.drills.fuzz;
 
-import io.yike.platform.fuzz.ApiContract.Operation;
+import io.yike.drills.fuzz.ApiContract.Operation;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;

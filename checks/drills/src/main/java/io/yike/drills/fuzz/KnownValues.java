@@ -1,4 +1,4 @@
-package io.yike.platform.fuzz;
+package io.yike.drills.fuzz;
 
 import java.util.ArrayList;
 import java.util.HashMap;

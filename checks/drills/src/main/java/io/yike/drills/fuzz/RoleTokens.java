@@ -1,7 +1,7 @@
-package io.yike.platform.fuzz;
+package io.yike.drills.fuzz;
 
 import io.yike.demo.StackAddresses;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

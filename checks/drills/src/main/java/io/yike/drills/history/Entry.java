@@ -1,4 +1,4 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;

@@ -1,9 +1,9 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.check.StoredState;
-import io.yike.platform.check.StoredState.PlacingKey;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.check.StoredState;
+import io.yike.drills.check.StoredState.PlacingKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
 import io.yike.demo.city.api.RequestObserver;
 import java.io.IOException;

@@ -1,6 +1,6 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;

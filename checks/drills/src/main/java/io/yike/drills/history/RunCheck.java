@@ -1,12 +1,12 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.api.CancellableWait;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.check.OpenOrders;
-import io.yike.platform.check.StackCheck;
-import io.yike.platform.check.StockSnapshot;
-import io.yike.platform.check.StoredState;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.check.OpenOrders;
+import io.yike.drills.check.StackCheck;
+import io.yike.drills.check.StockSnapshot;
+import io.yike.drills.check.StoredState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

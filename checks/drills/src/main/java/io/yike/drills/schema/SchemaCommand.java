@@ -1,8 +1,8 @@
-package io.yike.platform.schema;
+package io.yike.drills.schema;
 
-import io.yike.local.cli.AddedCommand;
-import io.yike.local.cli.DataOption;
-import io.yike.local.cli.Yike;
+import io.yike.cli.commands.AddedCommand;
+import io.yike.cli.commands.DataOption;
+import io.yike.cli.commands.Yike;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

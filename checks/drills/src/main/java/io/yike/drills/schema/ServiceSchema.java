@@ -1,4 +1,4 @@
-package io.yike.platform.schema;
+package io.yike.drills.schema;
 
 import io.yike.engines.TemporaryPostgres;
 import java.io.IOException;

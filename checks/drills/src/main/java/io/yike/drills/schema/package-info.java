@@ -1,5 +1,5 @@
 /// The command that prints a service's current tables.
 @NullMarked
-package io.yike.platform.schema;
+package io.yike.drills.schema;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
-package io.yike.platform.trace;
+package io.yike.drills.trace;
 
 import io.yike.demo.city.api.CancellableWait;
-import io.yike.platform.trace.TraceCollector.Span;
+import io.yike.drills.trace.TraceCollector.Span;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.yike.platform.trace;
+package io.yike.drills.trace;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;

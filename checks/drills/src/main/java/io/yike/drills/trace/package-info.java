@@ -1,5 +1,5 @@
 /// Collects the services' traces, and checks the trace of an order.
 @NullMarked
-package io.yike.platform.trace;
+package io.yike.drills.trace;
 
 import org.jspecify.annotations.NullMarked;

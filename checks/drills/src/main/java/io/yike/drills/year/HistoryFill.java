@@ -1,8 +1,8 @@
-package io.yike.platform.year;
+package io.yike.drills.year;
 
 import io.yike.demo.StackAddresses;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.PostgresServer;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.PostgresServer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.yike.platform.year;
+package io.yike.drills.year;
 
 import java.io.IOException;
 import java.net.URI;

@@ -1,4 +1,4 @@
-package io.yike.platform.year;
+package io.yike.drills.year;
 
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.api.ApiClient;

@@ -1,6 +1,6 @@
 /// The parts of the drill `year`: a history made of copies of real orders, and the latencies of lists on
 /// it.
 @NullMarked
-package io.yike.platform.year;
+package io.yike.drills.year;
 
 import org.jspecify.annotations.NullMarked;

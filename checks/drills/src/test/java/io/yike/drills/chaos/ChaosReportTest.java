@@ -1,12 +1,12 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.demo.DemoCity.RushResult;
-import io.yike.local.cli.Yike;
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.chaos.ChaosReport.Confirmed;
+import io.yike.cli.commands.Yike;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.chaos.ChaosReport.Confirmed;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,10 +1,10 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.chaos.FaultPlan.Pair;
-import io.yike.platform.chaos.FaultPlan.Planned;
-import io.yike.platform.chaos.FaultPlan.Targets;
+import io.yike.drills.chaos.FaultPlan.Pair;
+import io.yike.drills.chaos.FaultPlan.Planned;
+import io.yike.drills.chaos.FaultPlan.Targets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,14 +9,14 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
 import io.yike.engines.TemporaryPostgres;
-import io.yike.local.engine.AmqpAddress;
-import io.yike.local.engine.BrokerAccounts;
-import io.yike.local.engine.QpidEngine;
-import io.yike.local.process.PartRecords;
-import io.yike.local.process.Ports;
-import io.yike.local.process.Supervisor;
-import io.yike.platform.history.Entry;
-import io.yike.platform.history.History;
+import io.yike.cli.engine.AmqpAddress;
+import io.yike.cli.engine.BrokerAccounts;
+import io.yike.cli.engine.QpidEngine;
+import io.yike.cli.process.PartRecords;
+import io.yike.cli.process.Ports;
+import io.yike.cli.process.Supervisor;
+import io.yike.drills.history.Entry;
+import io.yike.drills.history.History;
 import io.yike.proxy.TcpProxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

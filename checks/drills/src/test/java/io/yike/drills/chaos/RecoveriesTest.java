@@ -1,10 +1,10 @@
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.process.Health;
-import io.yike.local.process.Launch;
-import io.yike.local.process.Part;
+import io.yike.cli.process.Health;
+import io.yike.cli.process.Launch;
+import io.yike.cli.process.Part;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.chaos;
+package io.yike.drills.chaos;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

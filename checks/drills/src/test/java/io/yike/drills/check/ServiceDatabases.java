@@ -1,8 +1,8 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import io.yike.engines.TemporaryPostgres;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.invariants.Database;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.invariants.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.util.Map;
 /// The services' empty databases on a real PostgreSQL, created by their migrations.
 final class ServiceDatabases implements AutoCloseable {
 
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
     private static final Map<String, List<String>> MIGRATIONS = Map.of(
             "order-service",
             List.of(

@@ -1,10 +1,10 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.demo.provider.SandboxProvider;
-import io.yike.local.invariants.Agreement;
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.Agreement;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

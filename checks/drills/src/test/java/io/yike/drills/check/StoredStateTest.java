@@ -1,10 +1,10 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.history.Entry;
-import io.yike.platform.history.HistoryCheck;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.history.Entry;
+import io.yike.drills.history.HistoryCheck;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

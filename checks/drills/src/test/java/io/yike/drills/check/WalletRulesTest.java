@@ -1,4 +1,4 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WatchedMetricsTest {
 
-    private static final Path DEPLOY = Path.of("..", "deploy");
+    private static final Path DEPLOY = Path.of("../..", "deploy");
 
     @TempDir
     Path folder;
@@ -81,7 +81,7 @@ class WatchedMetricsTest {
     @Test
     void alertsUseMetricsAndEachHasARunbookEntry() throws IOException {
         var alerts = Files.readString(DEPLOY.resolve("prometheus/alerts.yaml"));
-        var runbook = Files.readString(Path.of("..", "docs", "operate", "monitoring.md"));
+        var runbook = Files.readString(Path.of("../..", "docs", "operate", "monitoring.md"));
 
         assertThat(WatchedMetrics.metricsNamedIn(
                         List.of(DEPLOY.resolve("prometheus/alerts.yaml"), DEPLOY.resolve("grafana/yike.json"))))

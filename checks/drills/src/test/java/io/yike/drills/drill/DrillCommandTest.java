@@ -1,8 +1,8 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.cli.Yike;
+import io.yike.cli.commands.Yike;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -91,11 +91,11 @@ class DrillCommandTest {
     void everyPathThatADrillGuardsExists() throws IOException {
         assertThat(quotedInColumn(3))
                 .isNotEmpty()
-                .allSatisfy(path -> assertThat(Path.of("..", path)).exists());
+                .allSatisfy(path -> assertThat(Path.of("../..", path)).exists());
     }
 
     private static String whenToRun() throws IOException {
-        var page = Files.readString(Path.of("../docs/develop/drills.md"));
+        var page = Files.readString(Path.of("../../docs/develop/drills.md"));
         int start = page.indexOf("## When to run a drill");
         return page.substring(start, page.indexOf("\n## ", start));
     }

@@ -1,12 +1,12 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.cli.Yike;
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.drill.DrillReport.Goal;
-import io.yike.platform.history.RunCheck;
+import io.yike.cli.commands.Yike;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.drill.DrillReport.Goal;
+import io.yike.drills.history.RunCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

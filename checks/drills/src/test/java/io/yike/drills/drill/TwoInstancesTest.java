@@ -1,4 +1,4 @@
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.drill;
+package io.yike.drills.drill;
 
 import org.jspecify.annotations.NullMarked;

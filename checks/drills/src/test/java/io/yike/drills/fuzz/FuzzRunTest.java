@@ -1,4 +1,4 @@
-package io.yike.platform.fuzz;
+package io.yike.drills.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.fuzz;
+package io.yike.drills.fuzz;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.platform.check.StoredState;
-import io.yike.platform.check.StoredState.PlacingKey;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.drills.check.StoredState;
+import io.yike.drills.check.StoredState.PlacingKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

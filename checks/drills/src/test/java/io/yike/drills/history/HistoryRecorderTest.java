@@ -1,4 +1,4 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,9 @@
-package io.yike.platform.history;
+package io.yike.drills.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.invariants.InvariantCheck.Harm;
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.history;
+package io.yike.drills.history;
 
 import org.jspecify.annotations.NullMarked;

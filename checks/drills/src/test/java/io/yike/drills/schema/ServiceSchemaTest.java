@@ -1,4 +1,4 @@
-package io.yike.platform.schema;
+package io.yike.drills.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ class ServiceSchemaTest {
 
     @Test
     void showsTablesAfterAllMigrationsOfTheServiceAndItsLibraries() throws Exception {
-        var tables = new ServiceSchema(Path.of(".."), "booking-service").describeTables();
+        var tables = new ServiceSchema(Path.of("../.."), "booking-service").describeTables();
 
         assertThat(tables).containsKeys("outbox_event", "ledger_entry").doesNotContainKey("tariff_change");
         assertThat(tables.get("booking"))

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.schema;
+package io.yike.drills.schema;
 
 import org.jspecify.annotations.NullMarked;

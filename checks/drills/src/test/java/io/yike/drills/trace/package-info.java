@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.trace;
+package io.yike.drills.trace;
 
 import org.jspecify.annotations.NullMarked;

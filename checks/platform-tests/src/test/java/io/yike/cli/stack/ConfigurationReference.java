@@ -1,8 +1,8 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
+import io.yike.cli.settings.ServiceCatalog;
+import io.yike.cli.settings.Setting;
 import io.yike.facts.Amount;
-import io.yike.local.settings.ServiceCatalog;
-import io.yike.local.settings.Setting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.settings.ServiceCatalog;
+import io.yike.cli.settings.ServiceCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dyike.write=true` it first rewrites the generated part of the page.
 class ConfigurationReferenceIT {
 
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path PAGE = CHECKOUT.resolve("docs/operate/configuration.md");
     private static final String MARKER = "<!-- ConfigurationReferenceIT generates everything below this line. -->\n";
     private static final Map<Service, ServiceCatalog> CATALOGS = new EnumMap<>(Service.class);

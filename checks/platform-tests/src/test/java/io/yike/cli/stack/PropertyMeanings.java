@@ -1,7 +1,7 @@
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
-import io.yike.local.settings.ServiceCatalog;
-import io.yike.local.settings.Setting;
+import io.yike.cli.settings.ServiceCatalog;
+import io.yike.cli.settings.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,5 +1,5 @@
 /// Tests that need both the services' jars and package-private methods of the classes that unpack them.
 @NullMarked
-package io.yike.local.stack;
+package io.yike.cli.stack;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package io.yike.platform.check;
+package io.yike.drills.check;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.invariants.Agreement;
-import io.yike.local.invariants.Database;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.invariants.Agreement;
+import io.yike.cli.invariants.Database;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.SQLException;

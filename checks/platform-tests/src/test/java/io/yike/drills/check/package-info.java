@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.check;
+package io.yike.drills.check;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,18 +1,18 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.District.OPERATOR;
-import static io.yike.platform.model.District.money;
-import static io.yike.platform.model.Sale.amount;
-import static io.yike.platform.model.Sale.isChangeable;
-import static io.yike.platform.model.Sale.sku;
+import static io.yike.platformtests.model.District.OPERATOR;
+import static io.yike.platformtests.model.District.money;
+import static io.yike.platformtests.model.Sale.amount;
+import static io.yike.platformtests.model.Sale.isChangeable;
+import static io.yike.platformtests.model.Sale.sku;
 import static java.time.temporal.ChronoUnit.HOURS;
 import static java.time.temporal.ChronoUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.District.Resident;
-import io.yike.platform.model.District.Round;
-import io.yike.platform.model.Sale.Kind;
-import io.yike.platform.model.ServiceApi.Response;
+import io.yike.platformtests.model.District.Resident;
+import io.yike.platformtests.model.District.Round;
+import io.yike.platformtests.model.Sale.Kind;
+import io.yike.platformtests.model.ServiceApi.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.District.OPERATOR;
+import static io.yike.platformtests.model.District.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.District.Carrier;
-import io.yike.platform.model.ServiceApi.Response;
+import io.yike.platformtests.model.District.Carrier;
+import io.yike.platformtests.model.ServiceApi.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

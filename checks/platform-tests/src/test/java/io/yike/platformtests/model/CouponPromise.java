@@ -1,11 +1,11 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.District.OPERATOR;
-import static io.yike.platform.model.Sale.amount;
+import static io.yike.platformtests.model.District.OPERATOR;
+import static io.yike.platformtests.model.Sale.amount;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.Coupons.Campaign;
-import io.yike.platform.model.Coupons.Coupon;
+import io.yike.platformtests.model.Coupons.Campaign;
+import io.yike.platformtests.model.Coupons.Coupon;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

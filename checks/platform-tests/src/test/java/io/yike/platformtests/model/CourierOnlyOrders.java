@@ -1,10 +1,10 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.District.OPERATOR;
-import static io.yike.platform.model.District.money;
+import static io.yike.platformtests.model.District.OPERATOR;
+import static io.yike.platformtests.model.District.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.District.Carrier;
+import io.yike.platformtests.model.District.Carrier;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.Sale.amount;
-import static io.yike.platform.model.Sale.sku;
+import static io.yike.platformtests.model.Sale.amount;
+import static io.yike.platformtests.model.Sale.sku;
 import static java.time.temporal.ChronoUnit.MINUTES;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.District.Round;
+import io.yike.platformtests.model.District.Round;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,14 +1,14 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.District.OPERATOR;
-import static io.yike.platform.model.Sale.amount;
-import static io.yike.platform.model.Sale.isChangeable;
-import static io.yike.platform.model.Sale.sku;
-import static io.yike.platform.model.Sale.time;
+import static io.yike.platformtests.model.District.OPERATOR;
+import static io.yike.platformtests.model.Sale.amount;
+import static io.yike.platformtests.model.Sale.isChangeable;
+import static io.yike.platformtests.model.Sale.sku;
+import static io.yike.platformtests.model.Sale.time;
 import static java.time.temporal.ChronoUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.Sale.Kind;
+import io.yike.platformtests.model.Sale.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.Sale.sku;
+import static io.yike.platformtests.model.Sale.sku;
 import static java.time.temporal.ChronoUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.District.Resident;
-import io.yike.platform.model.Sale.Kind;
+import io.yike.platformtests.model.District.Resident;
+import io.yike.platformtests.model.Sale.Kind;
 import java.time.Instant;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

@@ -1,8 +1,8 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.Sale.Kind;
+import io.yike.platformtests.model.Sale.Kind;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalTime;

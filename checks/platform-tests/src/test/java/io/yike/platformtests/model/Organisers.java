@@ -1,6 +1,6 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.Sale.amount;
+import static io.yike.platformtests.model.Sale.amount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;

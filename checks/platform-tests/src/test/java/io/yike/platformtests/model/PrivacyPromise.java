@@ -1,12 +1,12 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.District.OPERATOR;
+import static io.yike.platformtests.model.District.OPERATOR;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.District.Resident;
-import io.yike.platform.model.Sale.Kind;
-import io.yike.platform.model.ServiceApi.Response;
+import io.yike.platformtests.model.District.Resident;
+import io.yike.platformtests.model.Sale.Kind;
+import io.yike.platformtests.model.ServiceApi.Response;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.stream.Stream;

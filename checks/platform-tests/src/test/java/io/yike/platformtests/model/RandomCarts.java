@@ -1,7 +1,7 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.District.OPERATOR;
-import static io.yike.platform.model.District.money;
+import static io.yike.platformtests.model.District.OPERATOR;
+import static io.yike.platformtests.model.District.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

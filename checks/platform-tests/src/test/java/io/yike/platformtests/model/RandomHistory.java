@@ -1,11 +1,11 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.Sale.amount;
-import static io.yike.platform.model.Sale.time;
+import static io.yike.platformtests.model.Sale.amount;
+import static io.yike.platformtests.model.Sale.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.model.District.Resident;
-import io.yike.platform.model.Sale.Kind;
+import io.yike.platformtests.model.District.Resident;
+import io.yike.platformtests.model.Sale.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;

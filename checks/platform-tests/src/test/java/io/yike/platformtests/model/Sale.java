@@ -1,4 +1,4 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

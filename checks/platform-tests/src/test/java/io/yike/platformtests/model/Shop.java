@@ -1,4 +1,4 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import java.sql.Connection;
 import java.sql.DriverManager;

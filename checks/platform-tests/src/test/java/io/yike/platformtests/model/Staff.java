@@ -1,12 +1,12 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
-import static io.yike.platform.model.Sale.isChangeable;
-import static io.yike.platform.model.Sale.sku;
+import static io.yike.platformtests.model.Sale.isChangeable;
+import static io.yike.platformtests.model.Sale.sku;
 import static java.time.temporal.ChronoUnit.HOURS;
 import static java.time.temporal.ChronoUnit.MINUTES;
 
-import io.yike.platform.model.District.Round;
-import io.yike.platform.model.ServiceApi.Response;
+import io.yike.platformtests.model.District.Round;
+import io.yike.platformtests.model.ServiceApi.Response;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;

@@ -1,23 +1,23 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.engine.RedisEngine;
+import io.yike.cli.process.JavaProgram;
+import io.yike.cli.process.JvmOptions;
+import io.yike.cli.process.Ports;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Installation;
+import io.yike.cli.stack.Service;
+import io.yike.cli.stack.ServiceProgram;
+import io.yike.cli.stack.ServicePrograms;
 import io.yike.demo.provider.SandboxProvider;
+import io.yike.drills.check.OrderInvariants;
 import io.yike.engines.Binaries;
 import io.yike.engines.TemporaryPostgres;
-import io.yike.local.DatabaseAddress;
-import io.yike.local.engine.Folders;
-import io.yike.local.engine.RedisEngine;
-import io.yike.local.process.JavaProgram;
-import io.yike.local.process.JvmOptions;
-import io.yike.local.process.Ports;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Installation;
-import io.yike.local.stack.Service;
-import io.yike.local.stack.ServiceProgram;
-import io.yike.local.stack.ServicePrograms;
-import io.yike.platform.check.OrderInvariants;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -144,7 +144,7 @@ final class SteppedServices implements AutoCloseable {
                 Files.createDirectories(extension.resolve("META-INF")).resolve("spring.factories"),
                 ApplicationContextInitializer.class.getName() + "=" + ManualControl.class.getName());
         var programs =
-                ServicePrograms.unpack(new Installation(Path.of("..")), data).programs();
+                ServicePrograms.unpack(new Installation(Path.of("../..")), data).programs();
         var arguments = new ArrayList<>(List.of(data.logs().toString()));
         var classPath = new LinkedHashSet<String>();
         for (Service service : List.of(Service.ORDER, Service.STORE, Service.DISPATCH, Service.WEBHOOK)) {

@@ -1,9 +1,9 @@
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.yike.local.oneprocess.OneProcess;
+import io.yike.cli.oneprocess.OneProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

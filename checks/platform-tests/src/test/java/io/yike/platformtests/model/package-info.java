@@ -1,5 +1,5 @@
 /// Runs random histories of orders against the services, and compares the outcome with a model of the promises.
 @NullMarked
-package io.yike.platform.model;
+package io.yike.platformtests.model;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
-import io.yike.local.engine.Folders;
-import io.yike.local.process.Ports;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.Ports;
 import io.yike.pages.Browsers;
-import io.yike.platform.opening.InstallGuide.Step;
+import io.yike.platformtests.opening.InstallGuide.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.awaitility.Awaitility.await;
 
-import io.yike.local.DatabaseAddress;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Databases;
-import io.yike.local.stack.StartFailed;
-import io.yike.platform.RecordingNarrator;
+import io.yike.cli.DatabaseAddress;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Databases;
+import io.yike.cli.stack.StartFailed;
+import io.yike.platformtests.RecordingNarrator;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,4 +1,4 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import io.yike.osm.ExtractWriter;
 import java.io.IOException;

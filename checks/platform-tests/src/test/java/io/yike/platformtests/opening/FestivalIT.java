@@ -1,12 +1,12 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.GreenMail;
-import io.yike.local.engine.Folders;
-import io.yike.local.process.Ports;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.Ports;
 import io.yike.pages.Browsers;
-import io.yike.platform.opening.UnpackedPackage.Command;
+import io.yike.platformtests.opening.UnpackedPackage.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ class FestivalIT {
     /// Runs the jars of this build. `./yike` would first rebuild what Maven is testing.
     private static final String YIKE = """
             exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 \
-                -cp "$(ls "$YIKE_HOME"/drills/target/drills-*.jar):$YIKE_HOME/drills/target/lib/*" io.yike.local.cli.Yike "$@"
+                -cp "$(ls "$YIKE_HOME"/checks/drills/target/drills-*.jar):$YIKE_HOME/checks/drills/target/lib/*" io.yike.cli.commands.Yike "$@"
             """;
 
     @TempDir
@@ -77,7 +77,7 @@ class FestivalIT {
         var builder = new ProcessBuilder(line);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("YIKE_"));
         builder.environment()
-                .put("YIKE_HOME", Path.of("..").toAbsolutePath().normalize().toString());
+                .put("YIKE_HOME", Path.of("../..").toAbsolutePath().normalize().toString());
         builder.environment().put("JAVA_HOME", Objects.requireNonNull(System.getProperty("java.home")));
         return Command.start(builder, OUTPUTS.resolve(command + ".txt"));
     }

@@ -1,4 +1,4 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,12 +8,12 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.process.Ports;
 import io.yike.demo.provider.DemoAccounts;
 import io.yike.demo.provider.SandboxProvider;
-import io.yike.local.engine.Folders;
-import io.yike.local.process.Ports;
 import io.yike.pages.Browsers;
-import io.yike.platform.opening.InstallGuide.Step;
+import io.yike.platformtests.opening.InstallGuide.Step;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +43,7 @@ final class InstallGuide {
 
     InstallGuide() throws IOException {
         for (String section :
-                Files.readString(Path.of("../docs/operate/install.md")).split("\n## ", -1)) {
+                Files.readString(Path.of("../../docs/operate/install.md")).split("\n## ", -1)) {
             List<String> lines = BLOCK.matcher(section)
                     .results()
                     .flatMap(block -> Objects.requireNonNull(block.group(1)).lines())

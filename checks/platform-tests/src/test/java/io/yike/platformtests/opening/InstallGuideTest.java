@@ -1,8 +1,8 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.opening.InstallGuide.Step;
+import io.yike.platformtests.opening.InstallGuide.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

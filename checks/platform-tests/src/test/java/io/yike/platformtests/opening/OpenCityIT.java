@@ -1,16 +1,16 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import io.yike.cli.engine.Folders;
+import io.yike.cli.engine.RabbitInstallation;
+import io.yike.cli.process.Ports;
 import io.yike.engines.Executables;
-import io.yike.local.engine.Folders;
-import io.yike.local.engine.RabbitInstallation;
-import io.yike.local.process.Ports;
 import io.yike.pages.Browsers;
-import io.yike.platform.opening.InstallGuide.Step;
+import io.yike.platformtests.opening.InstallGuide.Step;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -40,7 +40,7 @@ class OpenCityIT {
         assumeTrue(TlsProxy.isAvailable(), "SKIPPED: nginx and openssl are not installed");
         int gateway = Ports.findFree();
         int tls = ports.take(0);
-        Path example = Path.of("../deploy/server/nginx.conf");
+        Path example = Path.of("../../deploy/server/nginx.conf");
         try (var _ = TlsProxy.start(example, tls, gateway, folder.resolve("nginx"))) {
             open(District.PORTO, "https://localhost:" + tls, gateway);
         }

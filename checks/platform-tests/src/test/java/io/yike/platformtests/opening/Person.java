@@ -1,4 +1,4 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;

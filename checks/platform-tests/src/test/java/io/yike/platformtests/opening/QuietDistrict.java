@@ -1,4 +1,4 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 

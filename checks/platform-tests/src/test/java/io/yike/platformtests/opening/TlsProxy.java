@@ -1,11 +1,11 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.yike.cli.process.HealthProbe;
+import io.yike.cli.process.Ports;
 import io.yike.engines.Executables;
-import io.yike.local.process.HealthProbe;
-import io.yike.local.process.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.yike.local.engine.Folders;
-import io.yike.platform.opening.InstallGuide.Step;
+import io.yike.cli.engine.Folders;
+import io.yike.platformtests.opening.InstallGuide.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +22,13 @@ record UnpackedPackage(Path home, Path data, Path outputs) {
     /// Packs the jars of this build, and unpacks them with the install guide's commands. `./yike package` would
     /// first rebuild what Maven is testing.
     static UnpackedPackage in(Path folder, Path extract, Path outputs) throws Exception {
-        Path checkout = Path.of("..").toAbsolutePath().normalize();
+        Path checkout = Path.of("../..").toAbsolutePath().normalize();
         Path downloads = Files.createDirectories(folder.resolve("downloads"));
         Files.createDirectories(outputs);
         Files.copy(extract, downloads.resolve("porto.osm.pbf"));
         var pack = new ProcessBuilder("sh", "-ec", """
-                "$1/bin/java" -cp "$(ls "$YIKE_HOME"/drills/target/drills-*.jar):$YIKE_HOME/drills/target/lib/*" \
-                    io.yike.local.cli.Yike package --out "$2"
+                "$1/bin/java" -cp "$(ls "$YIKE_HOME"/checks/drills/target/drills-*.jar):$YIKE_HOME/checks/drills/target/lib/*" \
+                    io.yike.cli.commands.Yike package --out "$2"
                 """, "pack", JAVA_HOME, downloads.toString());
         pack.environment().put("YIKE_HOME", checkout.toString());
         Command.start(pack, outputs.resolve("package.txt")).succeeds();

@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.opening;
+package io.yike.platformtests.opening;
 
 import org.jspecify.annotations.NullMarked;

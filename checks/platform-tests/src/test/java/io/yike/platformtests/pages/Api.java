@@ -1,4 +1,4 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;

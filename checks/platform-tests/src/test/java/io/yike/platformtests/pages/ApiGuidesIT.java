@@ -1,8 +1,8 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.process.SystemProperty;
+import io.yike.cli.process.SystemProperty;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +21,12 @@ class ApiGuidesIT {
     @CsvSource({"sdk/try, this", ".ci/try-guides, this", "sdk/try, last", ".ci/try-guides, last"})
     void printsWhatTheManualSays(String script, String release, RunningDemo demo, @TempDir Path folder)
             throws Exception {
-        var builder = new ProcessBuilder("sh", script).directory(new File("..")).redirectErrorStream(true);
+        var builder =
+                new ProcessBuilder("sh", script).directory(new File("../..")).redirectErrorStream(true);
         var environment = builder.environment();
         if (release.equals("last")) {
             ReleasedGuides.unpack(folder);
-            ReleasedGuides.upgrade(folder, Files.readString(Path.of("../contracts/breaks.yaml")));
+            ReleasedGuides.upgrade(folder, Files.readString(Path.of("../../contracts/breaks.yaml")));
             environment.put("RELEASED", folder.toString());
         }
         environment.put("YIKE_URL", demo.addresses().gateway().toString());

@@ -1,4 +1,4 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,7 +90,7 @@ class EveryPageIT {
 
     @Test
     void everyAppIsListed() throws IOException {
-        Path www = Path.of("..", "pages", "www");
+        Path www = Path.of("../..", "pages", "www");
         List<String> listed = PageList.listed().values().stream()
                 .flatMap(List::stream)
                 .map(view -> view.replaceFirst("[?#].*", "") + "index.html")

@@ -1,9 +1,9 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static io.yike.platform.pages.OneOrderIT.press;
-import static io.yike.platform.pages.ShoppingJourneyIT.button;
-import static io.yike.platform.pages.ShoppingJourneyIT.link;
+import static io.yike.platformtests.pages.OneOrderIT.press;
+import static io.yike.platformtests.pages.ShoppingJourneyIT.button;
+import static io.yike.platformtests.pages.ShoppingJourneyIT.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

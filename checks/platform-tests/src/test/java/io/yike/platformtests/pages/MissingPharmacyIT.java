@@ -1,8 +1,8 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.local.cli.Yike;
+import io.yike.cli.commands.Yike;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -1,4 +1,4 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;

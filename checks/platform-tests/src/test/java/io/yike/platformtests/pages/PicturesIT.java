@@ -1,4 +1,4 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PicturesIT {
 
     private static final Path FOLDER =
-            Path.of("..", Objects.requireNonNullElse(System.getProperty("yike.pictures"), "target"));
+            Path.of("../..", Objects.requireNonNullElse(System.getProperty("yike.pictures"), "target"));
     private static final int PHONE = 390;
     private static final int TABLET = 1024;
     private static final int DESKTOP = 1440;

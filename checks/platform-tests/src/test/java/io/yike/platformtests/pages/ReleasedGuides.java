@@ -1,4 +1,4 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -18,7 +18,7 @@ final class ReleasedGuides {
 
     /// Copies them from the Git history, or skips the test if the clone is too shallow.
     static void unpack(Path folder) throws IOException, InterruptedException {
-        String commit = Files.readString(Path.of("../.ci/last-release")).strip();
+        String commit = Files.readString(Path.of("../../.ci/last-release")).strip();
         if (!succeeds("git -C .. cat-file -e \"$1\"", commit)) {
             String reason = "SKIPPED: the guides of release " + commit + " need `git fetch --unshallow`";
             System.err.println(reason);

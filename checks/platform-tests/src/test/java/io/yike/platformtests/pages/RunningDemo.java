@@ -1,22 +1,22 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
-import static io.yike.platform.pages.ShoppingJourneyIT.button;
-import static io.yike.platform.pages.ShoppingJourneyIT.link;
+import static io.yike.platformtests.pages.ShoppingJourneyIT.button;
+import static io.yike.platformtests.pages.ShoppingJourneyIT.link;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.cli.process.Ports;
+import io.yike.cli.stack.DataFolder;
+import io.yike.cli.stack.Layout;
+import io.yike.cli.stack.Wiring;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.SyntheticCity;
 import io.yike.demo.cli.DemoSite;
 import io.yike.demo.stack.LocalStack;
-import io.yike.local.invariants.InvariantCheck.Invariant;
-import io.yike.local.process.Ports;
-import io.yike.local.stack.DataFolder;
-import io.yike.local.stack.Layout;
-import io.yike.local.stack.Wiring;
+import io.yike.drills.check.StackCheck;
 import io.yike.pages.Browsers;
-import io.yike.platform.RecordingNarrator;
-import io.yike.platform.check.StackCheck;
+import io.yike.platformtests.RecordingNarrator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -47,7 +47,7 @@ import org.opentest4j.TestAbortedException;
 /// server for the pages.
 public final class RunningDemo implements AutoCloseable {
 
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
 
     /// These payment methods are offered only to a browser that identifies as a phone. Other browsers pay by token.
     private static final String PHONE_WAYS = "wechat_h5,alipay_wap";
@@ -63,7 +63,7 @@ public final class RunningDemo implements AutoCloseable {
         var running = System.getProperty("yike.players");
         if (running != null) {
             players = URI.create(running);
-            data = new DataFolder(Path.of(Objects.requireNonNullElse(System.getProperty("yike.data"), "../.yike")));
+            data = new DataFolder(Path.of(Objects.requireNonNullElse(System.getProperty("yike.data"), "../../.yike")));
             opened = List.of();
             addresses = null;
             return;

@@ -1,11 +1,11 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.net.URI;
 import java.time.LocalDate;
 import java.time.ZoneId;

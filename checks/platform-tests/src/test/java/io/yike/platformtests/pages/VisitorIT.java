@@ -1,8 +1,8 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static io.yike.platform.pages.ShoppingJourneyIT.button;
-import static io.yike.platform.pages.ShoppingJourneyIT.link;
+import static io.yike.platformtests.pages.ShoppingJourneyIT.button;
+import static io.yike.platformtests.pages.ShoppingJourneyIT.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +11,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
-import io.yike.local.invariants.InvariantCheck.Invariant;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import io.yike.pages.Browsers;
 import java.net.URI;
 import java.time.Duration;

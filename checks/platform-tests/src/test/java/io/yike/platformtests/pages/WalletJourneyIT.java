@@ -1,7 +1,7 @@
-package io.yike.platform.pages;
+package io.yike.platformtests.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static io.yike.platform.pages.ShoppingJourneyIT.button;
+import static io.yike.platformtests.pages.ShoppingJourneyIT.button;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;

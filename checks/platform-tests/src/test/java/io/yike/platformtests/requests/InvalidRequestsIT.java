@@ -1,10 +1,10 @@
-package io.yike.platform.requests;
+package io.yike.platformtests.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.platform.fuzz.FuzzRun;
-import io.yike.platform.fuzz.RoleTokens;
-import io.yike.platform.pages.RunningDemo;
+import io.yike.drills.fuzz.FuzzRun;
+import io.yike.drills.fuzz.RoleTokens;
+import io.yike.platformtests.pages.RunningDemo;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

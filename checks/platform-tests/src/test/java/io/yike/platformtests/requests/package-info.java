@@ -1,4 +1,4 @@
 @NullMarked
-package io.yike.platform.requests;
+package io.yike.platformtests.requests;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,7 @@ package io.yike.demo.city.api;
 import io.yike.demo.city.api.ApiResult.Refused;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.ApiResult.Unchanged;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

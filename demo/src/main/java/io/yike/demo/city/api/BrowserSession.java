@@ -1,6 +1,6 @@
 package io.yike.demo.city.api;
 
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.HttpCookie;

@@ -11,7 +11,7 @@ import io.yike.demo.city.api.ApiResult;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.Shop;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.LocalDate;

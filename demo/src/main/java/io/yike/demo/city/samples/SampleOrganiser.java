@@ -27,7 +27,7 @@ import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.BrowserSession;
 import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Streets;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -16,7 +16,7 @@ import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.load.Workloads;
 import io.yike.demo.city.setup.Clients;
-import io.yike.local.engine.Folders;
+import io.yike.cli.engine.Folders;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.yike.contracts.identity.model.NewClientJson;
 import io.yike.contracts.identity.model.RoleJson;
 import io.yike.demo.city.Registry;
 import io.yike.demo.city.api.ApiClient;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

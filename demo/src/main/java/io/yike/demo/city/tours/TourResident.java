@@ -10,7 +10,7 @@ import io.yike.demo.city.api.BrowserSession;
 import io.yike.demo.city.district.Address;
 import io.yike.demo.city.district.Item;
 import io.yike.demo.city.district.Shop;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

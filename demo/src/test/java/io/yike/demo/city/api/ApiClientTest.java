@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.yike.demo.city.api.ApiResult.Refused;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.ApiResult.Unchanged;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -10,7 +10,7 @@ import io.yike.demo.city.OrderRequests;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.District;
-import io.yike.local.ClientCredentials;
+import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

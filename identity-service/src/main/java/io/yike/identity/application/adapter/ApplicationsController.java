@@ -14,7 +14,7 @@ import io.yike.identity.application.Application;
 import io.yike.identity.application.Applications;
 import io.yike.identity.application.ConfirmApplication;
 import io.yike.identity.contact.Contact;
-import io.yike.identity.http.PhoneProblems;
+import io.yike.identity.wire.PhoneProblems;
 import io.yike.identity.user.Users;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;

@@ -10,7 +10,7 @@ import io.yike.contracts.identity.model.WelcomeTextJson;
 import io.yike.identity.branding.Branding;
 import io.yike.identity.branding.Brandings;
 import io.yike.identity.branding.Logo;
-import io.yike.identity.http.Versions;
+import io.yike.identity.wire.Versions;
 import io.yike.identity.language.UploadedLanguages;
 import io.yike.identity.legal.LegalDocuments;
 import io.yike.identity.organisation.Authorities;

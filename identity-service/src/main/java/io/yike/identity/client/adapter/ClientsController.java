@@ -17,7 +17,7 @@ import io.yike.identity.client.domain.Client;
 import io.yike.identity.client.domain.CreateClientResult;
 import io.yike.identity.client.domain.EditClientResult;
 import io.yike.identity.client.domain.RotateSecretResult;
-import io.yike.identity.http.Versions;
+import io.yike.identity.wire.Versions;
 import io.yike.identity.membership.SubjectAccess;
 import io.yike.identity.organisation.Authorities;
 import io.yike.identity.organisation.RegisteredParties;

@@ -8,7 +8,7 @@ import io.yike.contracts.identity.model.HelpContactJson;
 import io.yike.facts.CityFacts;
 import io.yike.identity.contact.Contact;
 import io.yike.identity.help.HelpPhone;
-import io.yike.identity.http.PhoneProblems;
+import io.yike.identity.wire.PhoneProblems;
 import io.yike.identity.organisation.Authorities;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;

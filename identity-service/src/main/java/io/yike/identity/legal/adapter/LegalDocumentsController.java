@@ -5,7 +5,7 @@ import io.yike.contracts.identity.model.LegalAcceptanceJson;
 import io.yike.contracts.identity.model.LegalDocumentsEditJson;
 import io.yike.contracts.identity.model.LegalDocumentsJson;
 import io.yike.contracts.identity.model.LegalTextJson;
-import io.yike.identity.http.Versions;
+import io.yike.identity.wire.Versions;
 import io.yike.identity.legal.LegalDocuments;
 import io.yike.identity.legal.LegalDocuments.Published;
 import io.yike.identity.legal.LegalDocuments.Text;

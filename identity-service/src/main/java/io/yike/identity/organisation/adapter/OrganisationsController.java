@@ -8,7 +8,7 @@ import io.yike.contracts.identity.model.OrganisationEditJson;
 import io.yike.contracts.identity.model.OrganisationJson;
 import io.yike.contracts.identity.model.OrganisationKindJson;
 import io.yike.contracts.identity.model.OrganisationPageJson;
-import io.yike.identity.http.Versions;
+import io.yike.identity.wire.Versions;
 import io.yike.identity.organisation.Authorities;
 import io.yike.identity.organisation.CreateOrganisation;
 import io.yike.identity.organisation.EditOrganisation;

@@ -9,7 +9,7 @@ import io.yike.contracts.identity.model.UserJson;
 import io.yike.contracts.identity.model.UserPageJson;
 import io.yike.identity.contact.Contact;
 import io.yike.identity.contact.StaffEmails;
-import io.yike.identity.http.Versions;
+import io.yike.identity.wire.Versions;
 import io.yike.identity.membership.SubjectAccess;
 import io.yike.identity.organisation.Authorities;
 import io.yike.identity.organisation.domain.Authority;

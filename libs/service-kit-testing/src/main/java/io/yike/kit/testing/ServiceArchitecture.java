@@ -48,7 +48,7 @@ public final class ServiceArchitecture {
     /// The packages of algorithms, which compute a plan from plain values.
     private static final String ALGORITHMS = "io.yike.*.[ranking|assignment|routes|forecast]..";
 
-    private static final String ADAPTERS = "io.yike.*.*.adapter..";
+    private static final String ADAPTERS = "io.yike..adapter..";
     private static final String EVENTS = "io.yike.contracts.event";
 
     private static final Set<String> VAGUE_NAMES = Set.of("Outcome", "Refused", "Refusal", "Why", "Reason", "Result");

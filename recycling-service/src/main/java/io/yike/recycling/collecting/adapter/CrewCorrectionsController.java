@@ -31,7 +31,7 @@ import io.yike.recycling.pickups.CorrectPickupOutcome;
 import io.yike.recycling.pickups.PickupAnswer;
 import io.yike.recycling.pickups.Pickups;
 import io.yike.recycling.pickups.domain.Pickup;
-import io.yike.recycling.pickupsapi.PickupWire;
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import java.time.Clock;

@@ -38,7 +38,7 @@ import io.yike.recycling.custody.domain.WasteStream;
 import io.yike.recycling.pickups.PickupAnswer;
 import io.yike.recycling.pickups.domain.Line;
 import io.yike.recycling.pickups.domain.Pickup;
-import io.yike.recycling.pickupsapi.PickupWire;
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.recycling.points.domain.CityMaterial;
 import io.yike.recycling.points.domain.Material;
 import io.yike.recycling.points.domain.RecyclingPoint;

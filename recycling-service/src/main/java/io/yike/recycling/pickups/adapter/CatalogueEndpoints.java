@@ -1,5 +1,6 @@
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.adapter;
 
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.recycling.model.NewPickupItemJson;
 import io.yike.contracts.recycling.model.PickupItemJson;
 import io.yike.contracts.recycling.model.PickupItemListJson;

@@ -1,4 +1,4 @@
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.adapter;
 
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;

@@ -1,4 +1,4 @@
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.adapter;
 
 import static io.yike.kit.wire.WireValues.time;
 

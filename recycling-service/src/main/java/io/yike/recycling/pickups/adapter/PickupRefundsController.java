@@ -1,4 +1,4 @@
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.adapter;
 
 import io.yike.contracts.common.model.AdjustmentJson;
 import io.yike.contracts.common.model.AdjustmentListJson;

@@ -1,5 +1,6 @@
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.adapter;
 
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.recycling.api.PickupSupportApi;
 import io.yike.contracts.recycling.model.PickupChangeJson;
 import io.yike.contracts.recycling.model.PickupChangeListJson;

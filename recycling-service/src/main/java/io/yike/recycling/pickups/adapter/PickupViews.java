@@ -1,5 +1,6 @@
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.adapter;
 
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.recycling.model.PickupQuoteJson;
 import io.yike.contracts.recycling.model.PickupSettlementJson;

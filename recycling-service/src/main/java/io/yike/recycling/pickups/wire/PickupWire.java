@@ -1,4 +1,4 @@
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.wire;
 
 import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.common.model.TimeWindowJson;
@@ -63,7 +63,7 @@ public final class PickupWire {
 
     private PickupWire() {}
 
-    static PickupItemJson json(CatalogueItem item) {
+    public static PickupItemJson json(CatalogueItem item) {
         return new PickupItemJson(
                         item.code(),
                         item.name(),
@@ -84,7 +84,7 @@ public final class PickupWire {
                 .retiredAt(WireValues.timeOrNull(item.retiredAt()));
     }
 
-    static AddressDetails addressDetails(
+    public static AddressDetails addressDetails(
             @Nullable String address, @Nullable String contact, @Nullable String phone, @Nullable List<UUID> photoIds) {
         return new AddressDetails(
                 address == null ? null : Stripped.text(address, "address"),
@@ -100,7 +100,7 @@ public final class PickupWire {
                         Problem.malformed("phone", "malformed", "must be a phone number that can exist")));
     }
 
-    static ProblemException refusal(OpenSlot.SlotFault reason, String startField, String endField) {
+    public static ProblemException refusal(OpenSlot.SlotFault reason, String startField, String endField) {
         return switch (reason) {
             case SLOT_IN_PAST ->
                 Wire.unprocessable(WireValues.wireValue(reason), "The slot must start in the future", startField);
@@ -111,7 +111,7 @@ public final class PickupWire {
         };
     }
 
-    static PickupSlotJson json(Slot slot, Duration lead, PickupRules rules) {
+    public static PickupSlotJson json(Slot slot, Duration lead, PickupRules rules) {
         return new PickupSlotJson(
                         slot.id(), window(slot.start(), slot.end()), slot.capacity(), slot.free(), slot.closed())
                 .bookableUntil(WireValues.time(slot.start().minus(lead)))
@@ -123,7 +123,7 @@ public final class PickupWire {
         return new TimeWindowJson(WireValues.time(start), WireValues.time(end));
     }
 
-    static PickupQuoteJson json(Quote quote) {
+    public static PickupQuoteJson json(Quote quote) {
         return new PickupQuoteJson(
                 quote.lines().stream()
                         .map(line -> new QuotedLineJson(
@@ -156,7 +156,7 @@ public final class PickupWire {
         return requested;
     }
 
-    static ItemLocation itemLocation(StandingJson given) {
+    public static ItemLocation itemLocation(StandingJson given) {
         String note = given.getNote();
         return new ItemLocation(
                 given.getFloor(),
@@ -166,7 +166,7 @@ public final class PickupWire {
                 note == null || note.isBlank() ? null : note.strip());
     }
 
-    static CrewReport report(PickupOutcomeReportJson report) {
+    public static CrewReport report(PickupOutcomeReportJson report) {
         List<WishedItemJson> extras = report.getExtraItems();
         MoneyJson cash = report.getCashReceived();
         return new CrewReport(
@@ -224,21 +224,21 @@ public final class PickupWire {
                 .movedTo(target == null ? null : window(target.start(), target.end()));
     }
 
-    static Pickup pickupOrThrow(PickupAnswer answer) {
+    public static Pickup pickupOrThrow(PickupAnswer answer) {
         return switch (answer) {
             case PickupAnswer.Granted(Pickup pickup) -> pickup;
             case PickupAnswer.Denied(PickupRefusal why, Integer item) -> throw refusal(why, item);
         };
     }
 
-    static @Nullable String reason(@Nullable String given) {
+    public static @Nullable String reason(@Nullable String given) {
         return given == null ? null : Stripped.text(given, "reason");
     }
 
     /// Maps a refusal to a problem response.
     ///
     /// @param item the index of the requested item that caused the refusal, if any
-    static ProblemException refusal(PickupRefusal why, @Nullable Integer item) {
+    public static ProblemException refusal(PickupRefusal why, @Nullable Integer item) {
         return refusal(why, "items", item);
     }
 
@@ -326,7 +326,7 @@ public final class PickupWire {
     ///
     /// @param payments the pickup's provider payments
     /// @param refunds the refund totals by payment id
-    static RecyclingPickupJson json(
+    public static RecyclingPickupJson json(
             Pickup pickup, List<ProviderPayment> payments, Map<UUID, RefundTotals> refunds, PickupRules rules) {
         PickupState state = pickup.state();
         RecyclingPickupJson json = new RecyclingPickupJson(
@@ -414,7 +414,7 @@ public final class PickupWire {
     }
 
     /// Reads an amount, which must be in the city's currency and not negative.
-    static Money amount(MoneyJson given, String currency, String field) {
+    public static Money amount(MoneyJson given, String currency, String field) {
         if (!given.getCurrency().equals(currency)) {
             throw Wire.unprocessable(
                     "currency_unknown", "The currency is not the city's currency", field + ".currency");

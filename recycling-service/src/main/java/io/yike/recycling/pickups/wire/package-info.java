@@ -1,6 +1,5 @@
-/// The HTTP API for pickups. It is separate from `pickups` because the crews' API shares its mapping of reports and
-/// refusals.
+/// The mapping of pickups, reports and refusals, which the crews' API shares.
 @NullMarked
-package io.yike.recycling.pickupsapi;
+package io.yike.recycling.pickups.wire;
 
 import org.jspecify.annotations.NullMarked;
