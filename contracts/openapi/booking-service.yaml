@@ -2727,7 +2727,7 @@ paths:
       summary: Send a substitute to a visit
       description: |-
         For the facility's keepers. Gives a confirmed visit to another home service of the facility, which must reach the address and be free then. The booking keeps its ID, time, series, address, fee and payments. Its former worker loses the address. The resident is notified once, and can cancel each changed date for free. Repeating the request changes nothing.
-        With `restOfSeries`, each later date is tried too. The request fails only if all dates are refused, with the reason of the first.
+        With `restOfSeries`, each later date that has the same worker is tried too. The request fails only if all dates are refused, with the reason of the first.
       requestBody:
         required: true
         content:
@@ -2739,7 +2739,7 @@ paths:
           description: The substitute has at least one of the dates.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Substitution'}
+              schema: {$ref: '#/components/schemas/SubstitutedDates'}
               example: {dates: [{bookingId: 01937f40-0000-7000-8000-0000000000c1, start: '2026-11-26T10:00:00Z'}, {bookingId: 01937f40-0000-7000-8000-0000000000c2, start: '2026-12-03T10:00:00Z', refused: taken}]}
         '400': {$ref: 'common.yaml#/components/responses/BadRequest'}
         '401': {$ref: 'common.yaml#/components/responses/Unauthorized'}
@@ -5164,7 +5164,7 @@ components:
       properties:
         resourceId: {type: string, format: uuid, description: The home service that takes the visit.}
         restOfSeries: {type: boolean, description: 'Whether it also takes the later dates of the series. Default: false.'}
-    Substitution:
+    SubstitutedDates:
       type: object
       required: [dates]
       properties:
@@ -5740,6 +5740,7 @@ components:
         bookingId: {type: string, format: uuid, description: The booking of this occurrence. Absent if it was refused.}
         state: {$ref: '#/components/schemas/BookingState'}
         refused: {type: string, description: Problem code with which the occurrence was refused when the series was created.}
+        serviceId: {type: string, format: uuid, description: 'The home service that makes this visit, which can be a substitute. Absent for other bookings, and when the series is created.'}
     Series:
       type: object
       required: [seriesId, occurrences]

@@ -250,13 +250,14 @@ const noFacilityPage = () =>
 /** @param {string[]} services */
 async function openAsWorker(services) {
   Object.assign(facilityState, { services, isOperator: false });
-  const [{ workerPage }, service] = await Promise.all([
+  const [{ watchVisits, workerPage }, service] = await Promise.all([
     queueImport(() => import('./visits/own.js')),
     requestJson('GET', `/v1/resources/${services[0]}`),
   ]);
   await loadFacility(service.facilityId);
   setTitle(facilityName());
   showPage(workerPage);
+  watchVisits();
   setInterval(redraw, 30_000);
 }
 

@@ -80,7 +80,7 @@ async function refundNotice(event) {
 }
 
 /** @type {(explain: Explainer) => Explainer} */
-const ifByOthers = explain => event => (event.actor === 'keeper' ? undefined : explain(event));
+const ifByOthers = explain => event => (['keeper', 'worker'].includes(event.actor ?? '') ? undefined : explain(event));
 
 /** @type {(what: (booking: string) => string, event: FeedEvent) => ReturnType<Explainer>} */
 const changeNotice = (what, event) =>

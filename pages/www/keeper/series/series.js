@@ -7,7 +7,7 @@ import { linePlaceholder } from '../../shared/lazy.js';
 import { polledByKey } from '../../shared/polling.js';
 import { html, icon, nothing } from '../../shared/render.js';
 import { residentLabel } from '../holder.js';
-import { bookingLabel, linkBooking, refresh } from '../facility.js';
+import { bookingLabel, linkBooking, refresh, resourceName } from '../facility.js';
 import { texts as keeperTexts } from '../texts.js';
 import { spanText } from '../times.js';
 import { texts } from './texts.js';
@@ -47,7 +47,9 @@ export function seriesPage(id) {
     return html`<main class="narrow">
       ${error ? html`<p class="wrong" role="alert">${errorMessage(error)}</p>` : linePlaceholder()}
     </main>`;
-  const first = dateOf(series.occurrences[0]?.bookingId ?? '').value;
+  const next = series.occurrences.find(({ state }) => state === 'confirmed') ?? series.occurrences[0];
+  const first = dateOf(next?.bookingId ?? '').value;
+  const hasSubstitutes = series.occurrences.some(({ serviceId }) => serviceId !== next?.serviceId);
   // Replaces the date that was opened last, whose dialog would otherwise miss a payment or a cancellation.
   if (first) linkBooking(first);
   const openIds = series.occurrences.flatMap(({ state = '', bookingId = '' }) =>
@@ -62,7 +64,9 @@ export function seriesPage(id) {
               html`<li>
                 <a class="grow" href="#/booking/${each.bookingId}"
                   ><b>${spanText(each)}</b
-                  ><small class="line">${each.state ? keeperTexts.states[each.state] : ''}</small></a
+                  ><small class="line"
+                    >${[hasSubstitutes && resourceName(each.serviceId ?? ''), each.state && keeperTexts.states[each.state]].filter(Boolean).join(' · ')}</small
+                  ></a
                 >${icon('go', 'faint')}
               </li>`,
           )}

@@ -197,7 +197,7 @@ function arrivalStep(booking) {
 /** @param {Booking} booking */
 function nextStep(booking) {
   const { state, visit } = booking;
-  if (state === 'in_use' || state === 'overdue')
+  if ((state === 'in_use' || state === 'overdue') && (!isWorker() || visit?.assignedToCaller))
     return html`<button class="go" ?disabled=${isRunning(booking.bookingId)} @click=${() => finish(booking)}>
       ${keeperTexts.finish}
     </button>`;

@@ -63,4 +63,9 @@ export default {
   noVisits: 'No visits to make',
   takes: (name, count) => `${name} takes ${count} ${count === 1 ? 'visit' : 'visits'}`,
   cannotTake: (name, days) => `${name} cannot go on ${days}. Those dates keep their worker.`,
+  news: {
+    added: time => `New visit: ${time}`,
+    moved: time => `A visit has moved to ${time}`,
+    gone: time => `You no longer go on ${time}`,
+  },
 };

@@ -20,7 +20,10 @@ import { texts as keeperTexts } from '../texts.js';
 import { mondayOf, spanText } from '../times.js';
 import { texts as weekTexts } from '../week/texts.js';
 import { visitsPart } from './card.js';
+import { newsCard } from './news.js';
 import { texts } from './texts.js';
+
+export { watchVisits } from './news.js';
 
 /** @typedef {import('../../types.js').Booking} Booking */
 
@@ -124,6 +127,6 @@ export function workerPage() {
     ${offlineNote(connection)}
     <main class="narrow">
       ${failure && connection.isUp ? html`<p class="note hot" role="alert">${icon('warn')}<span>${errorMessage(failure)}</span></p>` : nothing}
-      ${isWeek ? weekPart(mondayOf(day)) : dayPart(day)}
+      ${newsCard()}${isWeek ? weekPart(mondayOf(day)) : dayPart(day)}
     </main>`;
 }

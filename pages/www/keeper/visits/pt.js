@@ -66,4 +66,9 @@ export default {
   noVisits: 'Sem visitas a fazer',
   takes: (name, count) => `${name} fica com ${count} ${count === 1 ? 'visita' : 'visitas'}`,
   cannotTake: (name, days) => `${name} não pode ir em ${days}. Essas datas mantêm o seu profissional.`,
+  news: {
+    added: time => `Nova visita: ${time}`,
+    moved: time => `Uma visita passou para ${time}`,
+    gone: time => `Já não precisa de ir: ${time}`,
+  },
 };

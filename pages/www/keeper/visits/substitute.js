@@ -55,10 +55,12 @@ const send = (booking, { resourceId = '', restOfSeries }, done) =>
       restOfSeries: Boolean(restOfSeries),
     });
     const refused = dates.filter(date => date.refused).map(({ start }) => formatDay(localDate(start)));
-    if (refused.length) choice.problem = texts.cannotTake(resourceName(resourceId), refused.join(commonTexts.comma));
+    const left = refused.length ? texts.cannotTake(resourceName(resourceId), refused.join(commonTexts.comma)) : '';
+    choice.problem = left;
     await refresh();
     await done?.();
-    showToast(texts.takes(resourceName(resourceId), dates.length - refused.length));
+    // A list of affected visits no longer has this row.
+    showToast((done && left) || texts.takes(resourceName(resourceId), dates.length - refused.length));
   });
 
 /**

@@ -62,4 +62,9 @@ export default {
   takes: (/** @type {string} */ name, /** @type {number} */ count) => `已改派给 ${name}，共 ${count} 次`,
   cannotTake: (/** @type {string} */ name, /** @type {string} */ days) =>
     `${name} 在 ${days} 不能上门，这几次没有改派。`,
+  news: {
+    added: (/** @type {string} */ time) => `新增上门：${time}`,
+    moved: (/** @type {string} */ time) => `有一次上门改到 ${time}`,
+    gone: (/** @type {string} */ time) => `不用去了：${time}`,
+  },
 };

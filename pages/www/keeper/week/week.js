@@ -170,7 +170,7 @@ function endingSeries(bookings) {
       state !== 'cancelled' && Date.parse(visit?.lastDateAt ?? '') - Date.parse(start) < MONTH,
   );
   return ending.length
-    ? html`<section class="card">
+    ? html`<section class="card ending">
         <h2>${texts.endingSeries}</h2>
         <ul class="list">
           ${[...new Map(ending.map(each => [each.seriesId, each])).values()].map(

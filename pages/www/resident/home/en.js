@@ -30,8 +30,8 @@ export default {
   nothingUnderWay: 'No order or booking is in progress',
   missed: 'Missed',
   pickupOf: things => `Recycling pickup: ${things}`,
-  weekly: 'Every week',
-  datesLeft: count => `Every week, ${count} dates left`,
+  series: 'Series',
+  datesLeft: count => `Series, ${count} dates left`,
   moreInOrders: count => `${count} more in Orders`,
   pickupPoints: 'My pickup points',
 };

@@ -76,7 +76,7 @@ function bookingEntry(booking, dates) {
     detail: isOut
       ? (resource?.kind === 'room' || isStall(resource) ? texts.inUseUntil : texts.returnBy)(dayAndEnd(end))
       : dayAndSpan(start, end),
-    series: seriesId && (dates > 1 ? texts.datesLeft(dates) : texts.weekly),
+    series: seriesId && (dates > 1 ? texts.datesLeft(dates) : texts.series),
     status: state === 'requested' ? texts.requested : '',
     alert:
       state === 'overdue' && !visit

@@ -32,8 +32,8 @@ export default {
   nothingUnderWay: 'Sem encomendas nem reservas em curso',
   missed: 'Não realizada',
   pickupOf: things => `Recolha: ${things}`,
-  weekly: 'Todas as semanas',
-  datesLeft: count => `Semanal, faltam ${count} datas`,
+  series: 'Série',
+  datesLeft: count => `Série, faltam ${count} datas`,
   moreInOrders: count => `Mais ${count} em Encomendas`,
   pickupPoints: 'Os meus pontos de levantamento',
 };

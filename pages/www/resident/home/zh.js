@@ -28,8 +28,8 @@ export default {
   nothingUnderWay: '暂无进行中的订单或预约',
   missed: '未上门',
   pickupOf: (/** @type {string} */ things) => `上门回收：${things}`,
-  weekly: '每周',
-  datesLeft: (/** @type {number} */ count) => `每周，还有 ${count} 次`,
+  series: '周期预约',
+  datesLeft: (/** @type {number} */ count) => `周期预约，还有 ${count} 次`,
   moreInOrders: (/** @type {number} */ count) => `还有 ${count} 项，见“订单”`,
   pickupPoints: '我的自提点',
 };

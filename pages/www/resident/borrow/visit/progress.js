@@ -1,4 +1,5 @@
 /// The parts of a visit's page: where the worker is, the arrival code, the address, and why it did not take place.
+import { now } from '../../../shared/api.js';
 import { commonTexts, formatCode, formatMoney, formatTime } from '../../../shared/i18n.js';
 import { nameOf } from '../../../shared/names.js';
 import { html, icon, nothing } from '../../../shared/render.js';
@@ -26,12 +27,14 @@ export function visitProgress(booking) {
   const access = accessOf(booking);
   const waits = cachedGet(`/v1/resources/${resourceIdOf(booking)}`)?.rules.noShowMinutes ?? 0;
   const due = booking.dueAtCounter;
+  // A substitute who is sent after the start has longer, and the page does not know how long.
+  const isDeadlineKnown = !booking.visit?.bookedResourceId || now() < Date.parse(booking.start);
   return html`<p class="note" role="status">${icon('user')}<span>${workerText(booking)}</span></p>
     ${access ? card(commonTexts.codes.arrival, formatCode(access.code), texts.codeMeans) : nothing}${
       due ? html`<p class="note">${icon('till')}<span>${texts.payWorker(formatMoney(due))}</span></p>` : nothing
     }${
       booking.state === 'confirmed'
-        ? html`<small>${texts.ifNobodyComes(dayAndTime(Date.parse(booking.start) + waits * 60_000))}</small>
+        ? html`${isDeadlineKnown ? html`<small>${texts.ifNobodyComes(dayAndTime(Date.parse(booking.start) + waits * 60_000))}</small>` : nothing}
             <button data-needs-browser @click=${() => saveCalendarFile(booking, bookingSummary(booking), '')}>
               ${sign('calendar')}${borrowTexts.addToCalendar}
             </button>`

@@ -1,6 +1,6 @@
 /// Booking the chosen time every week until a date.
 import { now, requestWithRetry } from '../../../shared/api.js';
-import { addDays, commonTexts, formatDay, formatMoney, localDate } from '../../../shared/i18n.js';
+import { addDays, commonTexts, formatLongDay, formatMoney, localDate } from '../../../shared/i18n.js';
 import { html, nothing, redraw } from '../../../shared/render.js';
 import { weeklyCount, weeklyRule } from '../../../shared/weekly.js';
 import { actionState, tryAction } from '../../shared/action.js';
@@ -50,7 +50,7 @@ export function repeatPart(wish) {
       /><span>${texts.repeat}</span></label
     >
     ${isOn && addDays(first, 14) <= last ? html`<label class="tick"><input type="checkbox" .checked=${choice.weeks > 1} @change=${() => choose({ weeks: choice.weeks > 1 ? 1 : 2 })} /><span>${texts.fortnightly}</span></label>` : nothing}
-    ${isOn ? html`<label class="field">${texts.until}<small>${texts.latest(formatDay(last))}</small><input type="date" min=${addDays(first, 7)} max=${last} .value=${choice.until} @change=${(/** @type {Event & {target: HTMLInputElement}} */ { target }) => choose({ resourceId, until: target.value })} /></label>` : nothing}`;
+    ${isOn ? html`<label class="field">${texts.until}<small>${texts.latest(formatLongDay(last))}</small><input type="date" min=${addDays(first, 7)} max=${last} .value=${choice.until} @change=${(/** @type {Event & {target: HTMLInputElement}} */ { target }) => choose({ resourceId, until: target.value })} /></label>` : nothing}`;
 }
 
 /** @param {Wish} wish */

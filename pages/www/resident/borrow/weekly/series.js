@@ -1,6 +1,7 @@
 /// The dates of a weekly series, with one payment and one cancellation for all of them.
 import { ApiError, requestJson, requestWithRetry } from '../../../shared/api.js';
 import { formatMoney } from '../../../shared/i18n.js';
+import { nameOf } from '../../../shared/names.js';
 import { html, icon, nothing, showToast } from '../../../shared/render.js';
 import { actionError, actionState, tryAction } from '../../shared/action.js';
 import { cachedGet, refresh, withData } from '../../shared/cache.js';
@@ -102,12 +103,24 @@ export function payPart(
     }`;
 }
 
-/** @param {Series['occurrences'][number]} date */
-const dateRow = ({ bookingId, start, end, state }) =>
+/** @param {string} serviceId */
+function workerName(serviceId) {
+  const service = cachedGet(`/v1/resources/${serviceId}`);
+  return service ? `${nameOf(service)} · ` : '';
+}
+
+/**
+ * @param {Series['occurrences'][number]} date
+ * @param {boolean} namesWorker
+ */
+const dateRow = ({ bookingId, start, end, state, serviceId }, namesWorker) =>
   state
     ? html`<li>
         <a class="grow" href="#/booking/${bookingId}"
-          ><b>${dayAndSpan(start, end)}</b><small class="line">${borrowTexts.states[state]}</small></a
+          ><b>${dayAndSpan(start, end)}</b
+          ><small class="line"
+            >${namesWorker && serviceId ? workerName(serviceId) : ''}${borrowTexts.states[state]}</small
+          ></a
         >${icon('go', 'faint')}
       </li>`
     : html`<li><span class="grow">${dayAndSpan(start, end)}</span><span class="chip hot">${texts.skipped}</span></li>`;
@@ -119,7 +132,8 @@ const dateRow = ({ bookingId, start, end, state }) =>
 export function seriesView(id) {
   /** @type {Series['occurrences']} */
   const booked = cachedGet(`/v1/booking-series/${id}`)?.occurrences ?? [];
-  const firstId = booked[0]?.bookingId;
+  const firstId = (booked.find(({ state }) => state === 'confirmed') ?? booked[0])?.bookingId;
+  const hasSubstitutes = booked.some(({ serviceId }) => serviceId !== booked[0]?.serviceId);
   const gaps = booked.slice(1).map(({ start }, at) => Date.parse(start) - Date.parse(booked[at]?.start ?? start));
   const first = firstId && cachedGet(`/v1/bookings/${firstId}`);
   return {
@@ -132,7 +146,7 @@ export function seriesView(id) {
       );
       const isOpen = dates.some(({ state = '' }) => ['held', 'requested', 'confirmed'].includes(state));
       return html`<ul class="card list">
-          ${dates.map(dateRow)}
+          ${dates.map(date => dateRow(date, hasSubstitutes))}
         </ul>
         ${terms ? nothing : actionError()}${payPart(series)}
         ${isOpen ? html`<button class="plain" ?disabled=${actionState.isBusy} @click=${() => tryAction(() => readTerms(id))}>${texts.cancel}</button>` : nothing}

@@ -42,7 +42,7 @@ class ResidentOrdersPageTest extends PageTest {
     void homeShowsTheNextTwoAndOrdersListsAllInOrder() {
         Page phone = open("");
         assertThat(phone.locator(".mine b")).hasText(new String[] {"Shared kitchen", "Recycling pickup: Sofa"});
-        assertThat(phone.locator(".mine")).containsText("Every week, 3 dates left");
+        assertThat(phone.locator(".mine")).containsText("Series, 3 dates left");
         assertThat(phone.locator(".mine a").first()).hasAttribute("href", "/resident/borrow/#/booking/week0");
 
         phone.getByText("1 more in Orders").click();

@@ -10,7 +10,7 @@ import io.yike.contracts.booking.api.SubstitutesApi;
 import io.yike.contracts.booking.model.FreeSubstitutesJson;
 import io.yike.contracts.booking.model.NewSubstitutionJson;
 import io.yike.contracts.booking.model.SubstitutedDateJson;
-import io.yike.contracts.booking.model.SubstitutionJson;
+import io.yike.contracts.booking.model.SubstitutedDatesJson;
 import io.yike.kit.wire.WireValues;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class SubstitutesController implements SubstitutesApi {
     }
 
     @Override
-    public ResponseEntity<SubstitutionJson> sendSubstitute(UUID bookingId, NewSubstitutionJson request) {
+    public ResponseEntity<SubstitutedDatesJson> sendSubstitute(UUID bookingId, NewSubstitutionJson request) {
         Booking visit = visit(bookingId);
         Resource substitute = resources
                 .find(request.getResourceId())
@@ -54,7 +54,7 @@ class SubstitutesController implements SubstitutesApi {
                     ? BookingProblems.refused(why, "")
                     : BookingProblems.refused(refusal);
         }
-        return ResponseEntity.ok(new SubstitutionJson(dates.stream()
+        return ResponseEntity.ok(new SubstitutedDatesJson(dates.stream()
                 .map(date -> new SubstitutedDateJson(
                                 date.booking().id(),
                                 WireValues.time(date.booking().span().start()))
