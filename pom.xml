@@ -33,6 +33,7 @@
     <module>libs/engines</module>
     <module>libs/csv</module>
     <module>libs/memory</module>
+    <module>libs/openapi</module>
     <module>libs/osm</module>
     <module>libs/redis</module>
     <module>libs/service-kit</module>
@@ -276,6 +277,11 @@
       <dependency>
         <groupId>io.yike</groupId>
         <artifactId>csv</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.yike</groupId>
+        <artifactId>openapi</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

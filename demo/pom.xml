@@ -33,6 +33,11 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>yike-sdk</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>osm</artifactId>
     </dependency>
     <dependency>

@@ -39,6 +39,17 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>openapi</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>contracts</artifactId>
       <scope>test</scope>
       <exclusions>

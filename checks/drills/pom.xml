@@ -39,6 +39,10 @@
     </dependency>
     <dependency>
       <groupId>io.yike</groupId>
+      <artifactId>openapi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.yike</groupId>
       <artifactId>tcp-proxy</artifactId>
     </dependency>
     <dependency>
@@ -56,14 +60,6 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
       <groupId>io.opentelemetry.proto</groupId>

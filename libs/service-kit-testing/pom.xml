@@ -23,6 +23,10 @@
       <artifactId>contracts</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.yike</groupId>
+      <artifactId>openapi</artifactId>
+    </dependency>
+    <dependency>
       <!-- For FakeWallet. Optional, because only the services that take payments use it. -->
       <groupId>io.yike</groupId>
       <artifactId>payments</artifactId>

@@ -180,8 +180,13 @@ class SubstitutesIT extends AtHome {
 
         UUID sun = namedWorker("Sun", _ -> {});
         ok(keeper.post(path(dates.get(2)) + "/visit/substitute", Map.of("resourceId", sun, "restOfSeries", true)));
-        assertThat(asAnn.get("/v1/booking-series/" + keeper.get(path(dates.getFirst())).text("/seriesId")).json().findValuesAsString("serviceId"))
-            .as("a colleague keeps her dates").map(UUID::fromString).containsExactly(cleaning, zhou, sun, zhou, cleaning);
+        assertThat(asAnn.get("/v1/booking-series/"
+                                + keeper.get(path(dates.getFirst())).text("/seriesId"))
+                        .json()
+                        .findValuesAsString("serviceId"))
+                .as("a colleague keeps her dates")
+                .map(UUID::fromString)
+                .containsExactly(cleaning, zhou, sun, zhou, cleaning);
     }
 
     @Test

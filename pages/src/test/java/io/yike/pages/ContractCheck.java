@@ -1,8 +1,8 @@
 package io.yike.pages;
 
-import io.yike.kit.testing.Contract;
-import io.yike.kit.testing.Contract.Operation;
 import io.yike.kit.testing.EventSchemas;
+import io.yike.openapi.Contract;
+import io.yike.openapi.Contract.Operation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

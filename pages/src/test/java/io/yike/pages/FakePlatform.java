@@ -3,7 +3,7 @@ package io.yike.pages;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.yike.kit.testing.Contract.Operation;
+import io.yike.openapi.Contract.Operation;
 import io.yike.pagefiles.PageFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

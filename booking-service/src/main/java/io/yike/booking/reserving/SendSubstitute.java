@@ -87,7 +87,7 @@ public class SendSubstitute {
     ///
     /// @param first a visit
     /// @param substituteId a home service of its facility
-    /// @param isForRestOfSeries whether to try the later dates too that have the same worker, and have not begun or ended
+    /// @param isForRestOfSeries whether to try the same worker's later dates too that have not begun or ended
     /// @return the dates, earliest first
     @Transactional
     public List<TriedDate> send(Booking first, UUID substituteId, boolean isForRestOfSeries) {
@@ -148,18 +148,17 @@ public class SendSubstitute {
     private List<Booking> lockDates(Booking first, boolean isForRestOfSeries) {
         UUID seriesId = first.seriesId();
         if (seriesId == null || !isForRestOfSeries) {
- return List.of(bookings.findLocked(first.id()).orElseThrow());
- }
- List<Booking> series = bookings.lockSeries(seriesId);
- UUID workerId = serviceOf(bookings.find(first.id()).orElseThrow());
- return series.stream()
- .filter(date -> date.id().equals(first.id())
- || (date.state() instanceof BookingState.Upcoming && serviceOf(date).equals(workerId)
-                                        && date.span()
-                                                .start()
-                                                .isAfter(first.span().start())))
-                        .sorted(Comparator.comparing(date -> date.span().start()))
-                        .toList();
+            return List.of(bookings.findLocked(first.id()).orElseThrow());
+        }
+        List<Booking> series = bookings.lockSeries(seriesId);
+        UUID workerId = serviceOf(bookings.find(first.id()).orElseThrow());
+        return series.stream()
+                .filter(date -> date.id().equals(first.id())
+                        || (date.state() instanceof BookingState.Upcoming
+                                && serviceOf(date).equals(workerId)
+                                && date.span().start().isAfter(first.span().start())))
+                .sorted(Comparator.comparing(date -> date.span().start()))
+                .toList();
     }
 
     /// Returns the check of a substitute, apart from whether she is free. It uses the rounded distance, which keepers

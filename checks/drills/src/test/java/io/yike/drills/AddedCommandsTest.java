@@ -2,8 +2,8 @@ package io.yike.drills;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.demo.cli.InvariantChecker;
 import io.yike.cli.commands.Yike;
+import io.yike.demo.cli.InvariantChecker;
 import io.yike.drills.check.DemoChecks;
 import java.io.IOException;
 import java.io.PrintWriter;

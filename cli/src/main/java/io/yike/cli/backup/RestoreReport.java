@@ -1,7 +1,7 @@
 package io.yike.cli.backup;
 
-import io.yike.csv.Csv;
 import io.yike.cli.engine.Folders;
+import io.yike.csv.Csv;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,9 +1,5 @@
 package io.yike.cli.commands;
 
-import io.yike.engines.Binaries;
-import io.yike.engines.Executables;
-import io.yike.engines.InstalledEngines;
-import io.yike.engines.OrdinaryUser;
 import io.yike.cli.backup.Durability;
 import io.yike.cli.engine.Folders;
 import io.yike.cli.engine.RabbitInstallation;
@@ -18,6 +14,10 @@ import io.yike.cli.stack.Installation;
 import io.yike.cli.stack.Secrets;
 import io.yike.cli.stack.StartFailed;
 import io.yike.cli.stack.SupervisorLock;
+import io.yike.engines.Binaries;
+import io.yike.engines.Executables;
+import io.yike.engines.InstalledEngines;
+import io.yike.engines.OrdinaryUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

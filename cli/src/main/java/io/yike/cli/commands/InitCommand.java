@@ -1,8 +1,5 @@
 package io.yike.cli.commands;
 
-import io.yike.facts.Amount;
-import io.yike.facts.CityFacts;
-import io.yike.facts.InvalidSetting;
 import io.yike.cli.backup.RestoreBackup;
 import io.yike.cli.engine.Folders;
 import io.yike.cli.settings.Countries;
@@ -16,6 +13,9 @@ import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.FolderKind;
 import io.yike.cli.stack.Secrets;
 import io.yike.cli.stack.StartFailed;
+import io.yike.facts.Amount;
+import io.yike.facts.CityFacts;
+import io.yike.facts.InvalidSetting;
 import io.yike.osm.ExtractSummary;
 import java.io.BufferedReader;
 import java.io.IOException;

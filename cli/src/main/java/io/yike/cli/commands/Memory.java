@@ -1,7 +1,7 @@
 package io.yike.cli.commands;
 
-import io.yike.engines.Executables;
 import io.yike.cli.process.ProcessIdentity;
+import io.yike.engines.Executables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package io.yike.cli.engine;
 
-import io.yike.engines.Binaries;
-import io.yike.engines.Executables;
-import io.yike.engines.OrdinaryUser;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.process.Health;
 import io.yike.cli.process.Launch;
 import io.yike.cli.process.LogFiles;
 import io.yike.cli.process.Part;
 import io.yike.cli.process.StopPolicy;
+import io.yike.engines.Binaries;
+import io.yike.engines.Executables;
+import io.yike.engines.OrdinaryUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

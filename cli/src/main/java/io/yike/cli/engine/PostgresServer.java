@@ -1,7 +1,7 @@
 package io.yike.cli.engine;
 
-import io.yike.engines.Binaries;
 import io.yike.cli.DatabaseAddress;
+import io.yike.engines.Binaries;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

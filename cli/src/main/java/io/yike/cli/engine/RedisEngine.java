@@ -1,10 +1,10 @@
 package io.yike.cli.engine;
 
-import io.yike.engines.Binaries;
-import io.yike.engines.Executables;
 import io.yike.cli.process.Health;
 import io.yike.cli.process.Launch;
 import io.yike.cli.process.Part;
+import io.yike.engines.Binaries;
+import io.yike.engines.Executables;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,7 +1,5 @@
 package io.yike.cli.stack;
 
-import io.yike.engines.Binaries;
-import io.yike.engines.InstalledEngines;
 import io.yike.cli.ClientCredentials;
 import io.yike.cli.engine.MqttListener;
 import io.yike.cli.engine.PostgresServer.Strategy;
@@ -14,6 +12,8 @@ import io.yike.cli.settings.InvalidSettings;
 import io.yike.cli.settings.LocaleEncoding;
 import io.yike.cli.settings.Setting;
 import io.yike.cli.settings.Settings;
+import io.yike.engines.Binaries;
+import io.yike.engines.InstalledEngines;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

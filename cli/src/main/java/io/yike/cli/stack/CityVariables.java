@@ -1,10 +1,10 @@
 package io.yike.cli.stack;
 
-import io.yike.facts.Amount;
 import io.yike.cli.settings.InvalidSettings;
 import io.yike.cli.settings.ServiceCatalog;
 import io.yike.cli.settings.Setting;
 import io.yike.cli.settings.Settings;
+import io.yike.facts.Amount;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.yike.cli.stack;
 
-import io.yike.facts.Amount;
 import io.yike.cli.engine.Folders;
 import io.yike.cli.settings.Setting;
 import io.yike.cli.settings.Settings;
+import io.yike.facts.Amount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.yike.cli.stack;
 
-import io.yike.engines.Binaries;
-import io.yike.engines.InstalledEngines;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.engine.PostgresServer;
 import io.yike.cli.process.PartRecord;
 import io.yike.cli.process.Ports;
 import io.yike.cli.process.Supervisor;
 import io.yike.cli.settings.Settings;
+import io.yike.engines.Binaries;
+import io.yike.engines.InstalledEngines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.yike.cli.stack;
 
-import io.yike.engines.Binaries;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.engine.PostgresEngine;
 import io.yike.cli.engine.PostgresServer;
@@ -8,6 +7,7 @@ import io.yike.cli.engine.PostgresServer.Strategy;
 import io.yike.cli.process.Ports;
 import io.yike.cli.settings.Setting;
 import io.yike.cli.settings.Settings;
+import io.yike.engines.Binaries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.yike.cli.stack;
 
-import io.yike.facts.Amount;
-import io.yike.facts.InvalidSetting;
-import io.yike.facts.LanguageFiles;
 import io.yike.cli.settings.InvalidSettings;
 import io.yike.cli.settings.ServiceCatalog;
 import io.yike.cli.settings.Setting;
 import io.yike.cli.settings.Settings;
+import io.yike.facts.Amount;
+import io.yike.facts.InvalidSetting;
+import io.yike.facts.LanguageFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

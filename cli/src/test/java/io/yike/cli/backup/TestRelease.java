@@ -1,9 +1,9 @@
 package io.yike.cli.backup;
 
-import io.yike.engines.Binaries;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.ServiceMigrations;
+import io.yike.engines.Binaries;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;

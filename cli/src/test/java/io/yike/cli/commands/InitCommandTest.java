@@ -3,11 +3,11 @@ package io.yike.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.yike.facts.Amount;
 import io.yike.cli.settings.Settings;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Databases;
 import io.yike.cli.stack.FolderKind;
+import io.yike.facts.Amount;
 import io.yike.osm.ExtractWriter;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -31,8 +31,8 @@ class LaunchersTest {
         Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         script("checkout/.mvn/test", PRINT_PROPERTIES);
         script("checkout/.mvn/machine", Files.readString(Path.of("../.mvn/machine")));
-        Path packaged =
-                script("package/bin/yike", Files.readString(Path.of("src/main/resources/io/yike/cli/commands/yike.sh")));
+        Path packaged = script(
+                "package/bin/yike", Files.readString(Path.of("src/main/resources/io/yike/cli/commands/yike.sh")));
         Path checkout = script("checkout/yike", Files.readString(Path.of("../yike")));
 
         assertThat(run(locale, packaged, "serve")).contains("sun.jnu.encoding = UTF-8");
@@ -40,7 +40,15 @@ class LaunchersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"serve, cli", "backup, cli", "restore, cli", "try-payment, cli", "up, demo", "up --exit, checks/drills", "package, checks/drills"})
+    @CsvSource({
+        "serve, cli",
+        "backup, cli",
+        "restore, cli",
+        "try-payment, cli",
+        "up, demo",
+        "up --exit, checks/drills",
+        "package, checks/drills"
+    })
     void buildTheDemoAndTheDrillsOnlyForTheirOwnCommands(String command, String module) throws Exception {
         script("jdk/bin/java", "#!/bin/sh\necho \"java $*\"\n");
         script("checkout/.mvn/machine", """
@@ -55,7 +63,9 @@ class LaunchersTest {
                 """);
         Path launcher = script("checkout/yike", Files.readString(Path.of("../yike")));
 
-        assertThat(run("LANG=", launcher, command)).contains("/%s/target/%s-1.jar:".formatted(module, Path.of(module).getFileName()));
+        assertThat(run("LANG=", launcher, command))
+                .contains(
+                        "/%s/target/%s-1.jar:".formatted(module, Path.of(module).getFileName()));
         assertThat(Files.exists(folder.resolve("checkout/checks"))).isEqualTo(module.equals("checks/drills"));
     }
 

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.yike.engines.Executables;
 import io.yike.cli.process.Ports;
+import io.yike.engines.Executables;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

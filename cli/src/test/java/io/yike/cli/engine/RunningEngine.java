@@ -3,12 +3,12 @@ package io.yike.cli.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.yike.engines.Binaries;
 import io.yike.cli.process.Part;
 import io.yike.cli.process.PartRecords;
 import io.yike.cli.process.ProcessIdentity;
 import io.yike.cli.process.RecordedProgress;
 import io.yike.cli.process.Supervisor;
+import io.yike.engines.Binaries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

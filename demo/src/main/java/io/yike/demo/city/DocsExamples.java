@@ -1,10 +1,10 @@
 package io.yike.demo.city;
 
+import io.yike.cli.ClientCredentials;
+import io.yike.cli.engine.Folders;
 import io.yike.demo.DemoCity.SampleRequests;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.district.District;
-import io.yike.cli.ClientCredentials;
-import io.yike.cli.engine.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.yike.demo.city;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.District;
 import io.yike.demo.city.setup.StoreSetup;
-import io.yike.cli.ClientCredentials;
 import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.Executor;

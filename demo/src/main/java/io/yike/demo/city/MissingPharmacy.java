@@ -1,5 +1,6 @@
 package io.yike.demo.city;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.contracts.city.model.CircleJson;
 import io.yike.contracts.city.model.GapCellJson;
 import io.yike.contracts.city.model.GapMapJson;
@@ -36,7 +37,6 @@ import io.yike.demo.city.district.District;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.setup.CityOfficeSetup;
 import io.yike.demo.city.setup.StoreSetup;
-import io.yike.cli.ClientCredentials;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,5 +1,6 @@
 package io.yike.demo.city;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.contracts.identity.model.MembershipJson;
 import io.yike.contracts.identity.model.NewMembershipJson;
 import io.yike.contracts.identity.model.NewUserJson;
@@ -18,7 +19,6 @@ import io.yike.demo.city.district.Rider;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.setup.FacilitySetup;
 import io.yike.demo.stack.DemoPlatform;
-import io.yike.cli.ClientCredentials;
 import io.yike.travel.Coordinate;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.yike.demo.city;
 
+import io.yike.cli.stack.DataFolder;
 import io.yike.demo.Bins;
 import io.yike.demo.DemoCity;
 import io.yike.demo.Player;
@@ -26,7 +27,6 @@ import io.yike.demo.city.setup.CityOfficeSetup;
 import io.yike.demo.city.setup.CrewSetup;
 import io.yike.demo.city.setup.FacilitySetup;
 import io.yike.demo.city.setup.StoreSetup;
-import io.yike.cli.stack.DataFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;

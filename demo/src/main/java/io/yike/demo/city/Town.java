@@ -1,5 +1,6 @@
 package io.yike.demo.city;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.Connection;
@@ -9,7 +10,6 @@ import io.yike.demo.city.district.Rider.Fleet;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.district.Shop.Chain;
 import io.yike.demo.city.setup.StoreSetup;
-import io.yike.cli.ClientCredentials;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.yike.demo.cli;
 
-import io.yike.demo.DemoCity;
-import io.yike.demo.StackAddresses;
 import io.yike.cli.engine.AmqpAddress;
 import io.yike.cli.engine.Folders;
+import io.yike.demo.DemoCity;
+import io.yike.demo.StackAddresses;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;

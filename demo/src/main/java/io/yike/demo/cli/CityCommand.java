@@ -1,7 +1,5 @@
 package io.yike.demo.cli;
 
-import io.yike.demo.city.MissingPharmacy;
-import io.yike.demo.stack.DemoPlatform;
 import io.yike.cli.ClientCredentials;
 import io.yike.cli.commands.AddedCommand;
 import io.yike.cli.commands.Console;
@@ -12,6 +10,8 @@ import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.FolderKind;
 import io.yike.cli.stack.Secrets;
 import io.yike.cli.stack.StartFailed;
+import io.yike.demo.city.MissingPharmacy;
+import io.yike.demo.stack.DemoPlatform;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;

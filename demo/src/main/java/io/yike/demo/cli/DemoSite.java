@@ -4,11 +4,11 @@ import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.yike.cli.engine.AmqpAddress;
 import io.yike.demo.DemoCity;
 import io.yike.demo.ListenAddress;
 import io.yike.demo.Player;
 import io.yike.demo.StackAddresses;
-import io.yike.cli.engine.AmqpAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -42,7 +42,6 @@ public final class DemoSite implements AutoCloseable {
     private final HttpServer server;
     private List<Player> players = List.of();
     private @Nullable BusEvents events;
-    private @Nullable SiteFiles files;
 
     /// Takes the port, so that the gateway can be started with the site's URL. Requests wait until [#open].
     ///
@@ -62,7 +61,7 @@ public final class DemoSite implements AutoCloseable {
         var bus = new BusEvents(broker);
         var pages = new SiteFiles(stack.gateway());
         events = bus;
-        files = pages;
+
         var facts = JsonMapper.shared()
                 .writeValueAsString(
                         Map.of("gateway", stack.gateway(), "provider", stack.paymentProvider(), "scene", city.scene()));
@@ -166,9 +165,6 @@ public final class DemoSite implements AutoCloseable {
         server.stop(0);
         if (events != null) {
             events.close();
-        }
-        if (files != null) {
-            files.close();
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.yike.demo.cli;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.commands.Console;
 import io.yike.cli.stack.DataFolder;
+import io.yike.demo.StackAddresses;
 import java.io.IOException;
 import java.util.Map;
 

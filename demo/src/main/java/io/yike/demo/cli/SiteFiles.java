@@ -2,9 +2,9 @@ package io.yike.demo.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.yike.demo.city.api.PlainHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /// Serves the front page, the tours and the devices' pages. They use the web apps' styles, modules and map, which it
 /// fetches from the gateway, because browsers load modules and icons only from a page's own origin.
-final class SiteFiles implements HttpHandler, AutoCloseable {
+final class SiteFiles implements HttpHandler {
 
     private static final Map<String, String> PAGES = Map.of(
             "/",
@@ -43,7 +43,6 @@ final class SiteFiles implements HttpHandler, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final URI gateway;
-    private final HttpClient http = HttpClient.newHttpClient();
 
     SiteFiles(URI gateway) {
         this.gateway = gateway;
@@ -60,8 +59,6 @@ final class SiteFiles implements HttpHandler, AutoCloseable {
             } else {
                 serve(exchange, PAGES.getOrDefault(path, "none"));
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -77,9 +74,9 @@ final class SiteFiles implements HttpHandler, AutoCloseable {
         }
     }
 
-    private void forward(HttpExchange exchange, String path) throws IOException, InterruptedException {
-        var response = http.send(
-                HttpRequest.newBuilder(gateway.resolve(path)).timeout(TIMEOUT).build(),
+    private void forward(HttpExchange exchange, String path) throws IOException {
+        var response = PlainHttp.send(
+                HttpRequest.newBuilder(gateway.resolve(path)).timeout(TIMEOUT),
                 HttpResponse.BodyHandlers.ofByteArray());
         for (var name : FORWARDED_HEADERS) {
             response.headers()
@@ -89,10 +86,5 @@ final class SiteFiles implements HttpHandler, AutoCloseable {
         var body = response.body();
         exchange.sendResponseHeaders(response.statusCode(), body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
-    }
-
-    @Override
-    public void close() {
-        http.shutdownNow();
     }
 }

@@ -1,9 +1,5 @@
 package io.yike.demo.cli;
 
-import io.yike.demo.DemoCity;
-import io.yike.demo.StackAddresses;
-import io.yike.demo.city.SyntheticCity;
-import io.yike.demo.stack.LocalStack;
 import io.yike.cli.commands.AddedCommand;
 import io.yike.cli.commands.Console;
 import io.yike.cli.commands.DataOption;
@@ -17,6 +13,10 @@ import io.yike.cli.stack.Layout;
 import io.yike.cli.stack.StartFailed;
 import io.yike.cli.stack.SupervisorLock;
 import io.yike.cli.stack.Wiring;
+import io.yike.demo.DemoCity;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.SyntheticCity;
+import io.yike.demo.stack.LocalStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;

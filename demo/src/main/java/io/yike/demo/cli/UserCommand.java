@@ -1,7 +1,7 @@
 package io.yike.demo.cli;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.commands.Console;
+import io.yike.demo.StackAddresses;
 import java.io.IOException;
 
 /// The shell command of `--run`, which runs against the open demo city. An example is the test suite of an integration.

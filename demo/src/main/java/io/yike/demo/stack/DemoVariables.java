@@ -1,10 +1,10 @@
 package io.yike.demo.stack;
 
-import io.yike.demo.ListenAddress;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Secrets;
 import io.yike.cli.stack.Service;
 import io.yike.cli.stack.Variables;
+import io.yike.demo.ListenAddress;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;

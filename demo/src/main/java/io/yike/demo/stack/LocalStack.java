@@ -1,7 +1,5 @@
 package io.yike.demo.stack;
 
-import io.yike.demo.StackAddresses;
-import io.yike.engines.Binaries;
 import io.yike.cli.ClientCredentials;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.engine.AmqpAddress;
@@ -29,6 +27,8 @@ import io.yike.cli.stack.ServicePrograms;
 import io.yike.cli.stack.StartFailed;
 import io.yike.cli.stack.Variables;
 import io.yike.cli.stack.Wiring;
+import io.yike.demo.StackAddresses;
+import io.yike.engines.Binaries;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

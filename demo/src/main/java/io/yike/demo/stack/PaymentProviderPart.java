@@ -1,12 +1,12 @@
 package io.yike.demo.stack;
 
-import io.yike.demo.provider.DemoAccounts;
 import io.yike.cli.process.Health;
 import io.yike.cli.process.HealthProbe;
 import io.yike.cli.process.JavaProgram;
 import io.yike.cli.process.JvmOptions;
 import io.yike.cli.process.Launch;
 import io.yike.cli.process.Part;
+import io.yike.demo.provider.DemoAccounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.yike.demo.stack;
 
-import io.yike.demo.provider.DemoAccounts;
 import io.yike.cli.stack.Secrets;
 import io.yike.cli.stack.Service;
+import io.yike.demo.provider.DemoAccounts;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;

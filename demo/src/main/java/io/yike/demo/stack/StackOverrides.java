@@ -1,9 +1,9 @@
 package io.yike.demo.stack;
 
-import io.yike.engines.InstalledEngines;
 import io.yike.cli.engine.PostgresEngine;
 import io.yike.cli.engine.RedisEngine;
 import io.yike.cli.stack.StartFailed;
+import io.yike.engines.InstalledEngines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
-import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,11 +1,11 @@
 package io.yike.demo.city;
 
 import com.sun.net.httpserver.HttpServer;
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.District;
-import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

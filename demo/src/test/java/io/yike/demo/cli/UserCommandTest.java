@@ -2,9 +2,9 @@ package io.yike.demo.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.ClientCredentials;
 import io.yike.cli.commands.Console;
+import io.yike.demo.StackAddresses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -13,7 +13,7 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 
 /** An API request before authentication and retries are applied. */
-final class Call {
+public final class Call {
 
     private final String method;
     private String path;
@@ -23,7 +23,8 @@ final class Call {
     private boolean isKeyed;
     private boolean isIdempotent;
 
-    Call(String method, String path) {
+    /** Creates a call. The path can include a query. */
+    public Call(String method, String path) {
         this.method = method;
         this.path = path;
         isIdempotent = method.equals("GET") || method.equals("PUT") || method.equals("DELETE");
@@ -55,13 +56,13 @@ final class Call {
         return header("If-Match", tag);
     }
 
-    Call header(String name, String value) {
+    public Call header(String name, String value) {
         headers.put(name, value);
         return this;
     }
 
     /** Marks the call as taking an idempotency key, which makes retries safe. */
-    Call keyed() {
+    public Call keyed() {
         isKeyed = true;
         return this;
     }
@@ -71,7 +72,7 @@ final class Call {
         return this;
     }
 
-    Call json(@Nullable Object content) {
+    public Call json(@Nullable Object content) {
         return content == null ? this : bytes(Json.MAPPER.writeValueAsBytes(content), "application/json");
     }
 
@@ -88,7 +89,7 @@ final class Call {
         return json(edit);
     }
 
-    Call bytes(byte[] content, String type) {
+    public Call bytes(byte[] content, String type) {
         body = content;
         return header("Content-Type", type);
     }

@@ -22,6 +22,12 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Connection {
 
+    /** Holds the default HTTP client, so that its thread starts only when it is first used. */
+    private static final class Shared {
+        static final HttpClient HTTP =
+                HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+    }
+
     private final Sender sender;
     private final Sender.@Nullable Authorizer authorizer;
     private final Tags tags;
@@ -36,11 +42,10 @@ public final class Connection {
 
     /** Creates a connection to a gateway's URL, for example {@code http://127.0.0.1:8080}. */
     public static Connection to(URI platform) {
-        HttpClient http =
-                HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+        Transport shared = request -> Shared.HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray());
         Retries retries = new Retries(4, Duration.ofSeconds(30));
         return new Connection(
-                new Sender(platform, http, Duration.ofSeconds(60), retries, Map.of()), null, new Tags(), List.of());
+                new Sender(platform, shared, Duration.ofSeconds(60), retries, Map.of()), null, new Tags(), List.of());
     }
 
     /** Authenticates with client credentials. Call this last, because token requests use the settings made so far. */
@@ -71,7 +76,12 @@ public final class Connection {
 
     /** Uses the given HTTP client, for example for a proxy or custom certificates. */
     public Connection withHttpClient(HttpClient http) {
-        return with(new Sender(sender.platform(), http, sender.timeout(), sender.retries(), sender.headers()));
+        return withTransport(request -> http.send(request, HttpResponse.BodyHandlers.ofByteArray()));
+    }
+
+    /** Sends every request through the given transport. */
+    public Connection withTransport(Transport transport) {
+        return with(new Sender(sender.platform(), transport, sender.timeout(), sender.retries(), sender.headers()));
     }
 
     /**
@@ -82,19 +92,19 @@ public final class Connection {
      */
     public Connection withRetries(int attempts, Duration within) {
         Retries retries = new Retries(attempts, within);
-        return with(new Sender(sender.platform(), sender.http(), sender.timeout(), retries, sender.headers()));
+        return with(new Sender(sender.platform(), sender.transport(), sender.timeout(), retries, sender.headers()));
     }
 
     /** Sets the response timeout. The default is 60 seconds. */
     public Connection withTimeout(Duration timeout) {
-        return with(new Sender(sender.platform(), sender.http(), timeout, sender.retries(), sender.headers()));
+        return with(new Sender(sender.platform(), sender.transport(), timeout, sender.retries(), sender.headers()));
     }
 
     /** Adds a header to every call. */
     public Connection withHeader(String name, String value) {
         Map<String, String> headers = new HashMap<>(sender.headers());
         headers.put(name, value);
-        return with(new Sender(sender.platform(), sender.http(), sender.timeout(), sender.retries(), headers));
+        return with(new Sender(sender.platform(), sender.transport(), sender.timeout(), sender.retries(), headers));
     }
 
     Connection removing(List<String> fields) {
@@ -109,17 +119,27 @@ public final class Connection {
         return tags.of(resource);
     }
 
-    void send(Call call) {
-        execute(call);
+    /**
+     * Sends any call, such as one that is newer than this SDK.
+     *
+     * @throws ProblemException for a status of 400 or more
+     */
+    public HttpResponse<byte[]> send(Call call) {
+        return sender.send(call.withNulls(removed), requireAuthorizer());
+    }
+
+    /** Returns the {@code Authorization} header for a request that you send yourself, such as an event stream's. */
+    public String authorization() {
+        return requireAuthorizer().authorization();
     }
 
     <T> T json(Call call, Class<T> type) {
-        return parse(execute(call), type);
+        return parse(send(call), type);
     }
 
     /** Returns null for the status 204, which means that the resource does not exist yet. */
     <T> @Nullable T optionalJson(Call call, Class<T> type) {
-        HttpResponse<byte[]> response = execute(call);
+        HttpResponse<byte[]> response = send(call);
         return response.statusCode() == 204 ? null : parse(response, type);
     }
 
@@ -130,15 +150,15 @@ public final class Connection {
     }
 
     String text(Call call, String type) {
-        return new String(execute(call.header("Accept", type)).body(), StandardCharsets.UTF_8);
+        return new String(send(call.header("Accept", type)).body(), StandardCharsets.UTF_8);
     }
 
     byte[] bytes(Call call) {
-        return execute(call.header("Accept", "*/*")).body();
+        return send(call.header("Accept", "*/*")).body();
     }
 
     <T> Pages.Page<T> page(Call call, Class<T> type) {
-        JsonNode page = Json.MAPPER.readTree(execute(call).body());
+        JsonNode page = Json.MAPPER.readTree(send(call).body());
         List<T> items = new ArrayList<>();
         page.path("items").forEach(item -> items.add(Json.MAPPER.treeToValue(item, type)));
         // An endless feed always has a cursor, and sets "more" to false when nothing new is available.
@@ -146,10 +166,10 @@ public final class Connection {
         return new Pages.Page<>(items, isLast ? null : page.get("nextCursor").asString());
     }
 
-    private HttpResponse<byte[]> execute(Call call) {
+    private Sender.Authorizer requireAuthorizer() {
         if (authorizer == null) {
             throw new IllegalStateException("no credentials: call withClient or withToken");
         }
-        return sender.send(call.withNulls(removed), authorizer);
+        return authorizer;
     }
 }

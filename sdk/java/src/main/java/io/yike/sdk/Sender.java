@@ -6,7 +6,6 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -22,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param headers added to every call
  */
-record Sender(URI platform, HttpClient http, Duration timeout, Retries retries, Map<String, String> headers) {
+record Sender(URI platform, Transport transport, Duration timeout, Retries retries, Map<String, String> headers) {
 
     static final String KEY = "Idempotency-Key";
 
@@ -49,7 +48,7 @@ record Sender(URI platform, HttpClient http, Duration timeout, Retries retries, 
                         call.request(platform).timeout(timeout).setHeader("Authorization", authorization);
                 headers.forEach(request::setHeader);
                 try {
-                    HttpResponse<byte[]> response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+                    HttpResponse<byte[]> response = transport.send(request.build());
                     if (response.statusCode() < 400) {
                         return response;
                     }
@@ -57,7 +56,7 @@ record Sender(URI platform, HttpClient http, Duration timeout, Retries retries, 
                         isRenewed = true;
                         continue;
                     }
-                    ProblemException problem = new ProblemException(problem(response));
+                    ProblemException problem = new ProblemException(problem(response), response);
                     if (!isRetryable(problem, isRepeatable, attempts) || !attempts.next(retryAfter(response))) {
                         throw problem;
                     }

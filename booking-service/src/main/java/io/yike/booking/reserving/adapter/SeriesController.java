@@ -159,7 +159,14 @@ class SeriesController implements SeriesApi {
                                 .map(booking -> new OccurrenceJson(
                                                 WireValues.time(booking.span().start()),
                                                 WireValues.time(booking.span().end()))
-                                        .bookingId(booking.id()).serviceId(booking.isVisit() ? booking.lines().getFirst().resourceId() : null).state(BookingStateJson.fromValue(
+                                        .bookingId(booking.id())
+                                        .serviceId(
+                                                booking.isVisit()
+                                                        ? booking.lines()
+                                                                .getFirst()
+                                                                .resourceId()
+                                                        : null)
+                                        .state(BookingStateJson.fromValue(
                                                 booking.state().wireValue())))
                                 .toList())
                 .due(bookings.stream()

@@ -1,16 +1,13 @@
 package io.yike.benchmarks.orders;
 
 import io.yike.demo.city.api.ApiClient;
+import io.yike.sdk.Call;
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.UUID;
 
 /// Sends one request through the gateway, without a retry, and measures what it costs the city.
 final class CostMeter {
@@ -22,8 +19,6 @@ final class CostMeter {
 
     private static final Duration QUIET_WITHIN = Duration.ofMinutes(1);
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ServedCity city;
     private final SqlCounter sql;
 
@@ -40,7 +35,7 @@ final class CostMeter {
     record Measured(Cost cost, String body) {}
 
     Measured read(ApiClient caller, String path) throws IOException, InterruptedException, SQLException {
-        Measured measured = measure(request(caller, path).build(), false);
+        Measured measured = measure(caller, new Call("GET", path).header("Accept", "*/*"), false);
         if (measured.cost().cpu().compareTo(QUIET_CPU) > 0) {
             // A burst of background work would otherwise be charged to many reads.
             awaitQuiet();
@@ -50,34 +45,29 @@ final class CostMeter {
 
     /// The cost includes the background work that follows the response.
     Measured write(ApiClient caller, String path, String csv) throws IOException, InterruptedException, SQLException {
-        HttpRequest.Builder request = request(caller, path)
-                .header("Idempotency-Key", UUID.randomUUID().toString())
-                .POST(BodyPublishers.ofString(csv));
+        Call call = new Call("POST", path).keyed();
         if (!csv.isEmpty()) {
-            request.header("Content-Type", "text/csv");
+            call.bytes(csv.getBytes(StandardCharsets.UTF_8), "text/csv");
         }
         awaitQuiet();
-        return measure(request.build(), true);
+        return measure(caller, call, true);
     }
 
-    private HttpRequest.Builder request(ApiClient caller, String path) throws IOException, InterruptedException {
-        return HttpRequest.newBuilder(city.gateway().resolve(path))
-                .timeout(TIMEOUT)
-                .header("Authorization", "Bearer " + caller.bearer());
-    }
-
-    private Measured measure(HttpRequest request, boolean withBackgroundWork)
+    private Measured measure(ApiClient caller, Call call, boolean withBackgroundWork)
             throws IOException, InterruptedException, SQLException {
+        // A token request would add to the cost.
+        caller.bearer();
         sql.reset();
         Duration before = city.cpuTime();
         long begun = System.nanoTime();
-        HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+        HttpResponse<byte[]> response = caller.sendOnce(call, TIMEOUT);
         Duration wall = Duration.ofNanos(System.nanoTime() - begun);
         Duration after = withBackgroundWork ? awaitQuiet() : city.cpuTime();
         // The time of a process that is just ending can be missing from a sample.
         Duration cpu = after.compareTo(before) > 0 ? after.minus(before) : Duration.ZERO;
         return new Measured(
-                new Cost(response.statusCode(), cpu, wall, sql.read().statements()), response.body());
+                new Cost(response.statusCode(), cpu, wall, sql.read().statements()),
+                new String(response.body(), StandardCharsets.UTF_8));
     }
 
     /// Waits until the background work has ended, and returns the city's CPU time at that moment.

@@ -280,12 +280,9 @@ final class DistrictPeople implements AutoCloseable {
     ImpatientOrder impatientOrder() throws IOException, InterruptedException {
         var store = Objects.requireNonNull(stores.firstEntry());
         var order = request(orderNumbers.incrementAndGet(), "delivery", lines(0, 0), point(1));
-        return new ImpatientOrder(
-                connection.gateway(),
-                connection.write(order),
-                buyers.bearer(),
-                store.getKey(),
-                store.getValue().bearer());
+        buyers.bearer();
+        store.getValue().bearer();
+        return new ImpatientOrder(connection.write(order), buyers, store.getKey(), store.getValue());
     }
 
     ApiClient operator() {

@@ -1,8 +1,7 @@
 package io.yike.benchmarks.orders;
 
 import io.yike.benchmarks.orders.CostMeter.Cost;
-import io.yike.drills.fuzz.ApiContract;
-import io.yike.drills.fuzz.ApiContract.Operation;
+import io.yike.drills.fuzz.RoutedOperation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -99,7 +98,7 @@ public final class WideBench implements Callable<Integer> {
             var costs = new LinkedHashMap<>(city.costs());
             var reads = new WideReads(meter, city);
             for (String contract : CONTRACTS) {
-                List<Operation> operations = ApiContract.operations(contract);
+                List<RoutedOperation> operations = RoutedOperation.of(contract);
                 reads.measure(operations);
                 operations.stream()
                         .filter(each -> each.method().equals("POST")

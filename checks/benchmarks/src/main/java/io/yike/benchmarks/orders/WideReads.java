@@ -3,8 +3,8 @@ package io.yike.benchmarks.orders;
 import io.yike.benchmarks.orders.CostMeter.Cost;
 import io.yike.benchmarks.orders.CostMeter.Measured;
 import io.yike.demo.city.api.ApiClient;
-import io.yike.drills.fuzz.ApiContract.Operation;
 import io.yike.drills.fuzz.KnownValues;
+import io.yike.drills.fuzz.RoutedOperation;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -61,10 +61,10 @@ final class WideReads {
         return skipped;
     }
 
-    void measure(List<Operation> contract) throws IOException, InterruptedException, SQLException {
+    void measure(List<RoutedOperation> contract) throws IOException, InterruptedException, SQLException {
         var known = new KnownValues();
         // A list has a shorter path than the things whose ids it returns.
-        for (Operation operation : contract.stream()
+        for (RoutedOperation operation : contract.stream()
                 .filter(each -> each.method().equals("GET"))
                 .sorted(Comparator.comparingLong(
                         each -> each.path().chars().filter(c -> c == '{').count()))
@@ -73,7 +73,7 @@ final class WideReads {
         }
     }
 
-    private void measure(Operation operation, KnownValues known)
+    private void measure(RoutedOperation operation, KnownValues known)
             throws IOException, InterruptedException, SQLException {
         String path = operation.path();
         var query = new StringJoiner("&", "?", "");
@@ -124,7 +124,7 @@ final class WideReads {
         return status;
     }
 
-    private Optional<String> valueOf(Operation operation, JsonNode parameter) {
+    private Optional<String> valueOf(RoutedOperation operation, JsonNode parameter) {
         String name = parameter.path("name").asString();
         String time = parameter.at("/schema/format").asString("").equals("date-time") ? "T00:00:00Z" : "";
         return Optional.ofNullable(

@@ -1,9 +1,9 @@
 package io.yike.benchmarks.screens;
 
+import io.yike.demo.city.api.PlainHttp;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -21,8 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// @param cookie as `name=value`
 record DemoLinks(String cookie, URI home, URI poster, URI tracking) {
-
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     /// Logs in, and places a pickup order if the resident has none to track. The poster is that of the store with the
     /// best seller.
@@ -90,7 +88,7 @@ record DemoLinks(String cookie, URI home, URI poster, URI tracking) {
     private static HttpResponse<String> send(HttpRequest.Builder builder) throws IOException, InterruptedException {
         HttpRequest request = builder.timeout(Duration.ofMinutes(1)).build();
         try {
-            HttpResponse<String> response = HTTP.send(request, BodyHandlers.ofString());
+            HttpResponse<String> response = PlainHttp.send(builder, BodyHandlers.ofString());
             if (response.statusCode() >= 300) {
                 throw new IOException(request.uri() + " returned " + response.statusCode() + ": "
                         + response.body().lines().findFirst().orElse(""));

@@ -3,15 +3,16 @@ package io.yike.benchmarks.store;
 import io.yike.benchmarks.orders.RunningPlatform;
 import io.yike.cli.stack.StartFailed;
 import io.yike.demo.StackAddresses;
+import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.Connection;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -50,10 +51,10 @@ public final class ImportBench implements Callable<Integer> {
                     .process(RunningPlatform.SERVICES)
                     .orElseThrow()
                     .pid();
-            try (HttpClient http = HttpClient.newHttpClient();
-                    Connection connection =
+            try (var api = new Connection(addresses.gateways(), Clock.systemUTC());
+                    var connection =
                             DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password())) {
-                ImportClient importer = ImportClient.open(http, addresses);
+                ImportClient importer = new ImportClient(new ApiClient(api, addresses.operator()));
                 // Warm up the JIT compiler.
                 Path small = file(folder, Math.min(rows, 50_000), 0);
                 importer.importFile(importer.open("Warm-up"), small);

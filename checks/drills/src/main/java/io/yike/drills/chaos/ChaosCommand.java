@@ -1,7 +1,5 @@
 package io.yike.drills.chaos;
 
-import io.yike.demo.city.SyntheticCity;
-import io.yike.demo.cli.BrokerOption;
 import io.yike.cli.commands.AddedCommand;
 import io.yike.cli.commands.Console;
 import io.yike.cli.commands.DataOption;
@@ -9,6 +7,8 @@ import io.yike.cli.commands.Supervision;
 import io.yike.cli.commands.Yike;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.StartFailed;
+import io.yike.demo.city.SyntheticCity;
+import io.yike.demo.cli.BrokerOption;
 import io.yike.drills.check.DemoChecks;
 import java.io.IOException;
 import java.time.Clock;

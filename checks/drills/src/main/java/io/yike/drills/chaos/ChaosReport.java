@@ -1,9 +1,9 @@
 package io.yike.drills.chaos;
 
-import io.yike.demo.DemoCity.RushResult;
 import io.yike.cli.commands.Yike;
 import io.yike.cli.invariants.InvariantCheck.Harm;
 import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.demo.DemoCity.RushResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

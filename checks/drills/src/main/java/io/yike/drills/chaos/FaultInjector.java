@@ -1,9 +1,9 @@
 package io.yike.drills.chaos;
 
-import io.yike.demo.city.api.CancellableWait;
-import io.yike.demo.stack.LocalStack;
 import io.yike.cli.invariants.InvariantCheck.Harm;
 import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.demo.city.api.CancellableWait;
+import io.yike.demo.stack.LocalStack;
 import io.yike.drills.chaos.FaultPlan.Planned;
 import io.yike.drills.chaos.Links.Link;
 import io.yike.drills.history.Entry;

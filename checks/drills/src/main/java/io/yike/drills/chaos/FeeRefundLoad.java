@@ -1,13 +1,13 @@
 package io.yike.drills.chaos;
 
+import io.yike.cli.invariants.Database;
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.ApiException;
 import io.yike.demo.city.api.CancellableWait;
-import io.yike.cli.invariants.Database;
-import io.yike.cli.invariants.InvariantCheck.Harm;
-import io.yike.cli.invariants.InvariantCheck.Invariant;
-import io.yike.drills.check.SimulatorClient;
+import io.yike.demo.city.api.SimulatorClient;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

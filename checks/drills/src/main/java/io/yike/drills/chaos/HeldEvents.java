@@ -1,7 +1,7 @@
 package io.yike.drills.chaos;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.DatabaseAddress;
+import io.yike.demo.StackAddresses;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.yike.drills.check;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.invariants.Database;
 import io.yike.cli.invariants.InvariantCheck.Harm;
 import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.demo.StackAddresses;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

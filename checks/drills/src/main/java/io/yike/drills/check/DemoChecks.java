@@ -1,12 +1,12 @@
 package io.yike.drills.check;
 
-import io.yike.demo.StackAddresses;
-import io.yike.demo.cli.InvariantChecker;
 import io.yike.cli.commands.Console;
 import io.yike.cli.commands.DataOption;
 import io.yike.cli.invariants.InvariantCheck.Invariant;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Secrets;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.cli.InvariantChecker;
 import io.yike.drills.trace.OrderTrace;
 import io.yike.drills.trace.TraceCollector;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.yike.drills.check;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.invariants.Database;
 import io.yike.cli.invariants.InvariantCheck;
+import io.yike.demo.StackAddresses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,6 +3,7 @@ package io.yike.drills.check;
 import io.yike.cli.invariants.Database;
 import io.yike.cli.invariants.InvariantCheck.Harm;
 import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.demo.city.api.SimulatorClient;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.SQLException;

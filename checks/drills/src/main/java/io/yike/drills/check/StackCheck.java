@@ -1,9 +1,10 @@
 package io.yike.drills.check;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.invariants.Agreement;
 import io.yike.cli.invariants.Database;
 import io.yike.cli.invariants.InvariantCheck;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.api.SimulatorClient;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Clock;

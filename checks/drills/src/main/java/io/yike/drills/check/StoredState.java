@@ -1,7 +1,7 @@
 package io.yike.drills.check;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.invariants.Database;
+import io.yike.demo.StackAddresses;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,9 @@
 package io.yike.drills.check;
 
+import io.yike.demo.city.api.PlainHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,24 +46,14 @@ public final class WatchedMetrics {
     /// @param services the services' base URLs
     public static Set<String> missing(Set<String> metricNames, Collection<URI> services) throws IOException {
         var missing = new TreeSet<>(metricNames);
-        try (var http = HttpClient.newHttpClient()) {
-            for (var service : services) {
-                missing.removeAll(exposed(http, service.resolve("/actuator/prometheus")));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while metrics were read", e);
+        for (var service : services) {
+            missing.removeAll(exposed(service.resolve("/actuator/prometheus")));
         }
         return missing;
     }
 
-    private static Set<String> exposed(HttpClient http, URI address) throws IOException, InterruptedException {
-        var answer = http.send(
-                HttpRequest.newBuilder(address).timeout(RESPONSE_TIMEOUT).build(), BodyHandlers.ofString());
-        if (answer.statusCode() != 200) {
-            throw new IOException(address + " answers " + answer.statusCode());
-        }
-        return EXPOSED.matcher(answer.body())
+    private static Set<String> exposed(URI address) throws IOException {
+        return EXPOSED.matcher(PlainHttp.read(HttpRequest.newBuilder(address).timeout(RESPONSE_TIMEOUT)))
                 .results()
                 .map(found -> Objects.requireNonNull(found.group(1)))
                 .collect(Collectors.toSet());

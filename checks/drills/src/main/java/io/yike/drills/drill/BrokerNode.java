@@ -1,7 +1,7 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.stack.Layout;
+import io.yike.demo.stack.StackOverrides;
 import io.yike.drills.drill.RabbitCluster.Queue;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -4,9 +4,9 @@ import io.yike.demo.Player;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.BrowserSession;
 import io.yike.demo.city.api.CancellableWait;
+import io.yike.demo.city.api.PlainHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
@@ -64,15 +64,13 @@ final class BrowserLogins implements AutoCloseable {
     private boolean isValid(BrowserSession session, DrillRun run) throws Exception {
         var request = HttpRequest.newBuilder(gateway.resolve("/session"))
                 .header("Cookie", session.cookie())
-                .timeout(Duration.ofMinutes(1))
-                .build();
+                .timeout(Duration.ofMinutes(1));
         var status = new AtomicInteger();
-        try (var http = HttpClient.newHttpClient()) {
-            run.await("the gateway can read sessions", Duration.ofMinutes(1), () -> {
-                status.set(http.send(request, BodyHandlers.discarding()).statusCode());
-                return !ApiClient.isTransient(status.get());
-            });
-        }
+
+        run.await("the gateway can read sessions", Duration.ofMinutes(1), () -> {
+            status.set(PlainHttp.send(request, BodyHandlers.discarding()).statusCode());
+            return !ApiClient.isTransient(status.get());
+        });
         return status.get() == 200;
     }
 

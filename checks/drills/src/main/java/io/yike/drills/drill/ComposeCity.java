@@ -1,15 +1,15 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.StackAddresses;
-import io.yike.demo.city.district.District;
-import io.yike.demo.city.district.DistrictMap;
-import io.yike.demo.stack.DemoPlatform;
 import io.yike.cli.ClientCredentials;
 import io.yike.cli.commands.DataOption;
 import io.yike.cli.engine.AmqpAddress;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Databases;
 import io.yike.cli.stack.StartFailed;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.district.District;
+import io.yike.demo.city.district.DistrictMap;
+import io.yike.demo.stack.DemoPlatform;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

@@ -1,14 +1,13 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.commands.DataOption;
 import io.yike.cli.engine.AmqpAddress;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Service;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.api.PlainHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,11 +155,8 @@ abstract class ContainerDrill extends Drill {
 
     /// The body of a successful response.
     static Optional<String> get(URI uri) throws InterruptedException {
-        try (var http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            var request =
-                    HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(30)).build();
-            return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString()))
+        try {
+            return Optional.of(PlainHttp.get(uri, Duration.ofSeconds(30)))
                     .filter(response -> response.statusCode() == 200)
                     .map(HttpResponse::body);
         } catch (IOException unavailable) {

@@ -1,12 +1,12 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.city.api.ApiClient;
-import io.yike.demo.city.api.Connection;
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.engine.RabbitInstallation;
+import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.Connection;
+import io.yike.demo.city.api.PlainHttp;
+import io.yike.demo.stack.StackOverrides;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -123,11 +123,9 @@ final class DiskFull extends Drill {
         run.note("PostgreSQL has stopped, because its WAL has no room");
         var refusal = awaitRefusal(run, disk, quote, UNAVAILABLE);
         run.goal("With a full WAL, a 503 names the database", is503WithCause(refusal, UNAVAILABLE), describe(refusal));
-        try (var http = HttpClient.newHttpClient()) {
-            var token = http.send(token(run), BodyHandlers.ofString());
-            boolean isUsable = token.statusCode() == 200 || is503WithCause(token, "");
-            run.goal("A token request succeeds or gets a 503", isUsable, describe(token));
-        }
+        var token = PlainHttp.send(token(run), BodyHandlers.ofString());
+        boolean isUsable = token.statusCode() == 200 || is503WithCause(token, "");
+        run.goal("A token request succeeds or gets a 503", isUsable, describe(token));
         disk.free();
         run.setHiddenFault(false);
         run.note("space is free again; the supervisor restarts PostgreSQL");
@@ -199,17 +197,14 @@ final class DiskFull extends Drill {
     private static HttpResponse<String> awaitRefusal(DrillRun run, SmallDisk disk, HttpRequest request, String cause)
             throws Exception {
         var responses = new ArrayList<HttpResponse<String>>();
-        try (var http = HttpClient.newHttpClient()) {
-            run.await("a response says: " + cause, WITHIN, () -> {
-                disk.topUp();
-                var next = HttpRequest.newBuilder(request, (_, _) -> true)
-                        .header("Idempotency-Key", UUID.randomUUID().toString())
-                        .build();
-                var response = http.send(next, BodyHandlers.ofString());
-                responses.add(response);
-                return response.statusCode() == 503 ? detail(response).contains(cause) : response.statusCode() >= 400;
-            });
-        }
+        run.await("a response says: " + cause, WITHIN, () -> {
+            disk.topUp();
+            var next = HttpRequest.newBuilder(request, (_, _) -> true)
+                    .header("Idempotency-Key", UUID.randomUUID().toString());
+            var response = PlainHttp.send(next, BodyHandlers.ofString());
+            responses.add(response);
+            return response.statusCode() == 503 ? detail(response).contains(cause) : response.statusCode() >= 400;
+        });
         return responses.getLast();
     }
 
@@ -249,15 +244,14 @@ final class DiskFull extends Drill {
 
     /// Builds a token request. It is a separate case, because identity-service reads its database in a filter,
     /// before any controller.
-    private static HttpRequest token(DrillRun run) {
+    private static HttpRequest.Builder token(DrillRun run) {
         var client = run.addresses().platform();
         var login = (client.clientId() + ":" + client.clientSecret()).getBytes(StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(run.addresses().tokenUri())
                 .timeout(WITHIN)
                 .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login))
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(BodyPublishers.ofString("grant_type=client_credentials"))
-                .build();
+                .POST(BodyPublishers.ofString("grant_type=client_credentials"));
     }
 
     private static java.sql.Connection superuser(DrillRun run) throws IOException, SQLException {

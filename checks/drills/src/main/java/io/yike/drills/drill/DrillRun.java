@@ -1,11 +1,5 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.StackAddresses;
-import io.yike.demo.city.SyntheticCity;
-import io.yike.demo.city.api.CancellableWait;
-import io.yike.demo.city.api.Connection;
-import io.yike.demo.stack.LocalStack;
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.commands.DataOption;
 import io.yike.cli.engine.AmqpAddress;
 import io.yike.cli.process.Ports;
@@ -15,6 +9,12 @@ import io.yike.cli.stack.Layout;
 import io.yike.cli.stack.Narrator;
 import io.yike.cli.stack.StartFailed;
 import io.yike.cli.stack.Wiring;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.SyntheticCity;
+import io.yike.demo.city.api.CancellableWait;
+import io.yike.demo.city.api.Connection;
+import io.yike.demo.stack.LocalStack;
+import io.yike.demo.stack.StackOverrides;
 import io.yike.drills.chaos.EventDuplicator;
 import io.yike.drills.check.DeliveredOrders;
 import io.yike.drills.drill.DrillReport.Goal;
@@ -125,10 +125,9 @@ final class DrillRun {
     void attach(StackAddresses platform, Supplier<AmqpAddress> broker, String providerKey)
             throws IOException, SQLException {
         addresses = editedAddresses.apply(platform);
-        var health = new GatewayHealth();
-        afterStop(health);
+
         afterStop(patience);
-        patience.watch(() -> !hasHiddenFault && health.isUp(addresses().gateways()));
+        patience.watch(() -> !hasHiddenFault && GatewayHealth.isUp(addresses().gateways()));
         openCity();
         started(clients).stockUp();
         check = RunCheck.begin(addresses(), providerKey, clock);

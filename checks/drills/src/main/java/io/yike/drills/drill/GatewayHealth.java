@@ -1,41 +1,27 @@
 package io.yike.drills.drill;
 
+import io.yike.demo.city.api.PlainHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 
 /// Asks the gateways whether every service has a ready instance.
-final class GatewayHealth implements AutoCloseable {
+final class GatewayHealth {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private GatewayHealth() {}
 
-    boolean isUp(List<URI> gateways) {
-        return gateways.stream().anyMatch(this::isUpAt);
+    static boolean isUp(List<URI> gateways) {
+        return gateways.stream().anyMatch(GatewayHealth::isUpAt);
     }
 
-    private boolean isUpAt(URI gateway) {
-        var request = HttpRequest.newBuilder(gateway.resolve("/health"))
-                .timeout(TIMEOUT)
-                .build();
+    private static boolean isUpAt(URI gateway) {
         try {
-            return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
+            return PlainHttp.get(gateway.resolve("/health"), TIMEOUT).statusCode() == 200;
         } catch (IOException _) {
             return false;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
         }
-    }
-
-    @Override
-    public void close() {
-        http.shutdownNow();
     }
 }

@@ -1,8 +1,5 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.city.district.District;
-import io.yike.demo.city.district.DistrictMap;
-import io.yike.demo.provider.DemoAccounts;
 import io.yike.cli.commands.DataOption;
 import io.yike.cli.commands.Yike;
 import io.yike.cli.process.JavaProgram;
@@ -13,6 +10,9 @@ import io.yike.cli.settings.Settings;
 import io.yike.cli.stack.BuildVersion;
 import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Secrets;
+import io.yike.demo.city.district.District;
+import io.yike.demo.city.district.DistrictMap;
+import io.yike.demo.provider.DemoAccounts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

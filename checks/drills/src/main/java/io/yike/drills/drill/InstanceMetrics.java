@@ -1,18 +1,16 @@
 package io.yike.drills.drill;
 
 import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.PlainHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.function.Predicate;
 
 /// Reads the Prometheus metrics of single instances, which shows what each release did.
-final class InstanceMetrics implements AutoCloseable {
+final class InstanceMetrics {
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final ApiClient operator;
 
     InstanceMetrics(ApiClient operator) {
@@ -31,22 +29,12 @@ final class InstanceMetrics implements AutoCloseable {
     long sum(URI instance, String metric, Predicate<String> which) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(instance.resolve("/actuator/prometheus"))
                 .header("Authorization", "Bearer " + operator.bearer())
-                .timeout(Duration.ofMinutes(1))
-                .build();
-        var response = http.send(request, HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() != 200) {
-            throw new IOException(request.uri() + " returned " + response.statusCode());
-        }
-        return Math.round(response.body()
+                .timeout(Duration.ofMinutes(1));
+        return Math.round(PlainHttp.read(request)
                 .lines()
                 .filter(line -> line.startsWith(metric + "{") || line.startsWith(metric + " "))
                 .filter(which)
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum());
-    }
-
-    @Override
-    public void close() {
-        http.shutdownNow();
     }
 }

@@ -1,9 +1,5 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.StackAddresses;
-import io.yike.demo.city.district.District;
-import io.yike.demo.city.district.DistrictMap;
-import io.yike.demo.stack.DemoPlatform;
 import io.yike.cli.ClientCredentials;
 import io.yike.cli.commands.DataOption;
 import io.yike.cli.engine.AmqpAddress;
@@ -12,6 +8,10 @@ import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Databases;
 import io.yike.cli.stack.Service;
 import io.yike.cli.stack.StartFailed;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.district.District;
+import io.yike.demo.city.district.DistrictMap;
+import io.yike.demo.stack.DemoPlatform;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

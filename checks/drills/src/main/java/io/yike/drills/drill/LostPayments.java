@@ -1,6 +1,6 @@
 package io.yike.drills.drill;
 
-import io.yike.drills.check.SimulatorClient;
+import io.yike.demo.city.api.SimulatorClient;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.stack.StackOverrides;
-import io.yike.engines.InstalledEngines;
 import io.yike.cli.commands.Yike;
 import io.yike.cli.engine.PostgresEngine;
 import io.yike.cli.engine.RedisEngine;
 import io.yike.cli.process.JavaProgram;
 import io.yike.cli.process.JvmOptions;
+import io.yike.demo.stack.StackOverrides;
 import io.yike.drills.history.Rewind;
+import io.yike.engines.InstalledEngines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.engine.PostgresEngine;
 import io.yike.cli.engine.RedisEngine;
 import io.yike.cli.stack.StartFailed;
+import io.yike.demo.stack.StackOverrides;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.yike.drills.drill;
 
+import io.yike.cli.engine.RabbitInstallation;
 import io.yike.engines.Executables;
 import io.yike.engines.InstalledEngines;
-import io.yike.cli.engine.RabbitInstallation;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

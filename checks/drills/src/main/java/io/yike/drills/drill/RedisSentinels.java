@@ -1,6 +1,5 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.engine.Folders;
 import io.yike.cli.engine.PostgresEngine;
 import io.yike.cli.engine.RedisConnection;
@@ -8,6 +7,7 @@ import io.yike.cli.engine.RedisEngine;
 import io.yike.cli.process.Launch;
 import io.yike.cli.process.StopPolicy;
 import io.yike.cli.stack.StartFailed;
+import io.yike.demo.stack.StackOverrides;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

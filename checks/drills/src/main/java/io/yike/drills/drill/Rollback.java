@@ -1,9 +1,9 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.city.api.ApiClient;
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.stack.Layout;
 import io.yike.cli.stack.Service;
+import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.stack.StackOverrides;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -140,9 +140,9 @@ final class Rollback extends Drill {
     private static void requireKept(DrillRun run, Set<String> events) throws Exception {
         URI consumer = Objects.requireNonNull(run.addresses().services().get(NextRelease.CONSUMER))
                 .get(CURRENT_RELEASE);
-        try (var connection = run.connect();
-                var metrics = new InstanceMetrics(
-                        new ApiClient(connection, run.addresses().operator()))) {
+        try (var connection = run.connect()) {
+            var metrics = new InstanceMetrics(
+                    new ApiClient(connection, run.addresses().operator()));
             run.await(
                     "yike_inbox_unknown counts the events of the new type",
                     WITHIN,

@@ -1,11 +1,11 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.city.api.ApiClient;
-import io.yike.demo.stack.LocalStack;
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.commands.DataOption;
 import io.yike.cli.stack.Layout;
 import io.yike.cli.stack.Service;
+import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.stack.LocalStack;
+import io.yike.demo.stack.StackOverrides;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,9 +78,9 @@ final class RollingUpgrade extends Drill {
         run.startLoad();
         run.awaitOrders(ORDERS_PER_STEP);
 
-        try (var connection = run.connect();
-                var metrics = new InstanceMetrics(
-                        new ApiClient(connection, run.addresses().operator()))) {
+        try (var connection = run.connect()) {
+            var metrics = new InstanceMetrics(
+                    new ApiClient(connection, run.addresses().operator()));
             for (var step : STEPS) {
                 upgrade(run, step, metrics);
             }

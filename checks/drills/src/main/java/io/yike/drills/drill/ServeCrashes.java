@@ -1,11 +1,5 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.StackAddresses;
-import io.yike.demo.city.api.ApiClient;
-import io.yike.demo.city.api.CancellableWait;
-import io.yike.demo.provider.DemoAccounts;
-import io.yike.demo.provider.SandboxProvider;
-import io.yike.demo.stack.DemoPlatform;
 import io.yike.cli.ClientCredentials;
 import io.yike.cli.commands.Console;
 import io.yike.cli.engine.AmqpAddress;
@@ -15,6 +9,12 @@ import io.yike.cli.process.ProcessIdentity;
 import io.yike.cli.settings.Setting;
 import io.yike.cli.stack.Databases;
 import io.yike.cli.stack.OneProcessPart;
+import io.yike.demo.StackAddresses;
+import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.city.api.CancellableWait;
+import io.yike.demo.provider.DemoAccounts;
+import io.yike.demo.provider.SandboxProvider;
+import io.yike.demo.stack.DemoPlatform;
 import io.yike.drills.chaos.RefundLoad;
 import io.yike.drills.check.CorrectionRules;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.process.StopPolicy;
 import io.yike.cli.stack.Layout;
 import io.yike.cli.stack.Service;
+import io.yike.demo.stack.StackOverrides;
 import io.yike.drills.check.ProcessMemory;
 import java.time.Duration;
 import java.time.Instant;

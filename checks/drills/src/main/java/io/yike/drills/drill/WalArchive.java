@@ -1,9 +1,9 @@
 package io.yike.drills.drill;
 
-import io.yike.engines.InstalledEngines;
-import io.yike.engines.OrdinaryUser;
 import io.yike.cli.engine.Folders;
 import io.yike.cli.engine.PostgresEngine;
+import io.yike.engines.InstalledEngines;
+import io.yike.engines.OrdinaryUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.yike.drills.drill;
 
-import io.yike.demo.city.OrderRequests;
-import io.yike.demo.city.api.ApiClient;
-import io.yike.demo.stack.StackOverrides;
 import io.yike.cli.engine.PostgresEngine;
 import io.yike.cli.engine.PostgresServer;
 import io.yike.cli.engine.RedisEngine;
+import io.yike.demo.city.OrderRequests;
+import io.yike.demo.city.api.ApiClient;
+import io.yike.demo.stack.StackOverrides;
 import io.yike.drills.year.HistoryFill;
 import io.yike.drills.year.ListLatencies;
 import io.yike.drills.year.ListLatencies.Latency;
@@ -111,9 +111,7 @@ final class Year extends Drill {
                     run.addresses(), operator, platform, run.city().clientsByParty(), end);
             var parts = Stream.concat(Stream.of(POSTGRESQL), run.stack().serviceProcesses().stream())
                     .toList();
-            judge(
-                    run,
-                    ListLatencies.measure(run.addresses().gateway(), requests, () -> cpuMeter(run, parts), run::note));
+            judge(run, ListLatencies.measure(requests, () -> cpuMeter(run, parts), run::note));
         }
     }
 

@@ -1,7 +1,5 @@
 package io.yike.drills.fuzz;
 
-import io.yike.demo.city.SyntheticCity;
-import io.yike.demo.stack.LocalStack;
 import io.yike.cli.commands.AddedCommand;
 import io.yike.cli.commands.Console;
 import io.yike.cli.commands.DataOption;
@@ -12,6 +10,8 @@ import io.yike.cli.stack.DataFolder;
 import io.yike.cli.stack.Layout;
 import io.yike.cli.stack.StartFailed;
 import io.yike.cli.stack.Wiring;
+import io.yike.demo.city.SyntheticCity;
+import io.yike.demo.stack.LocalStack;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

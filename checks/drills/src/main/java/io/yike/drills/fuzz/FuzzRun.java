@@ -1,6 +1,5 @@
 package io.yike.drills.fuzz;
 
-import io.yike.drills.fuzz.ApiContract.Operation;
 import io.yike.drills.fuzz.FuzzReport.Finding;
 import io.yike.drills.fuzz.HostileRequests.Request;
 import java.io.IOException;
@@ -62,7 +61,7 @@ public final class FuzzRun {
     private final Clock clock;
     private final KnownValues knownValues = new KnownValues();
     private final HostileRequests requests;
-    private final List<Operation> operations;
+    private final List<RoutedOperation> operations;
     private final Map<Integer, Integer> answers = new TreeMap<>();
     private final List<Finding> crashes = new ArrayList<>();
     private final List<Finding> breaches = new ArrayList<>();
@@ -89,7 +88,7 @@ public final class FuzzRun {
         this.clock = clock;
         this.requests = new HostileRequests(knownValues, clock);
         this.operations = contracts.stream()
-                .flatMap(contract -> ApiContract.operations(contract).stream())
+                .flatMap(contract -> RoutedOperation.of(contract).stream())
                 .toList();
         SERVICE_PARAMETER_VALUES.forEach(service -> knownValues.add("service", service));
     }
@@ -99,8 +98,8 @@ public final class FuzzRun {
         var until = begun.plus(options.within());
         // Valid requests come first: lists reveal existing ids, and then the examples create more.
         var initialOperations = operations.stream()
-                .sorted(Comparator.comparing(
-                                (Operation operation) -> !operation.method().equals("GET"))
+                .sorted(Comparator.comparing((RoutedOperation operation) ->
+                                !operation.method().equals("GET"))
                         .thenComparingLong(operation ->
                                 operation.path().chars().filter(c -> c == '{').count()))
                 .toList();
@@ -141,7 +140,8 @@ public final class FuzzRun {
         int status = answer.statusCode();
         answers.merge(status, 1, Integer::sum);
         var contentType = answer.headers().firstValue("Content-Type").orElse(null);
-        var faults = new ArrayList<>(request.operation().faultsOf(status, contentType, answer.body()));
+        var faults = new ArrayList<>(
+                request.operation().documented().responseViolations(status, contentType, answer.body()));
         if (status == UNAVAILABLE && answer.headers().firstValue("Retry-After").isEmpty()) {
             faults.add("503 without Retry-After");
         }
@@ -172,7 +172,7 @@ public final class FuzzRun {
 
     private void learn(Request request, HttpResponse<String> answer, @Nullable String contentType) {
         answer.headers().firstValue("ETag").ifPresent(tag -> knownValues.add("ETag", tag));
-        if (contentType == null || !contentType.startsWith(ApiContract.JSON)) {
+        if (contentType == null || !contentType.startsWith(RoutedOperation.JSON)) {
             return;
         }
         try {

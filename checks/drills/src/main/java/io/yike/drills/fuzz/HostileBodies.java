@@ -1,6 +1,5 @@
 package io.yike.drills.fuzz;
 
-import io.yike.drills.fuzz.ApiContract.Operation;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -77,7 +76,7 @@ final class HostileBodies {
     }
 
     /// A valid body, with existing ids where any are known.
-    String validBody(Operation operation, Random random) {
+    String validBody(RoutedOperation operation, Random random) {
         var examples = operation.examples();
         if (examples.isEmpty()) {
             return "{}";
@@ -87,7 +86,7 @@ final class HostileBodies {
     }
 
     /// A body with one to three errors, or sometimes malformed JSON.
-    String invalidBody(Operation operation, Random random) {
+    String invalidBody(RoutedOperation operation, Random random) {
         var good = validBody(operation, random);
         if (random.nextInt(5) == 0) {
             return broken(good, random);
@@ -148,7 +147,7 @@ final class HostileBodies {
     }
 
     /// Changes one field or array element of the body.
-    private static String distorted(String json, Operation operation, Random random) {
+    private static String distorted(String json, RoutedOperation operation, Random random) {
         JsonNode root;
         try {
             root = MAPPER.readTree(json);
@@ -176,10 +175,10 @@ final class HostileBodies {
     }
 
     /// A value at a limit of the contract, or one beside it.
-    private static String bound(Operation operation, Random random) {
+    private static String bound(RoutedOperation operation, Random random) {
         var limits = new ArrayList<String>();
         for (var keyword : List.of("minimum", "maximum", "maxLength", "minLength", "maxItems")) {
-            operation.contract().resolved(operation.bodySchema()).findValues(keyword).stream()
+            operation.documented().requestSchema().findValues(keyword).stream()
                     // A property can have a keyword's name.
                     .filter(JsonNode::isNumber)
                     .forEach(limit -> {

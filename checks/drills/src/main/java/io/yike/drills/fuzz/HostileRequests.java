@@ -1,6 +1,5 @@
 package io.yike.drills.fuzz;
 
-import io.yike.drills.fuzz.ApiContract.Operation;
 import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +62,7 @@ final class HostileRequests {
     /// @param body null for none
     /// @param charset the encoding of the body
     record Request(
-            Operation operation,
+            RoutedOperation operation,
             String role,
             String path,
             Map<String, String> headers,
@@ -71,7 +70,7 @@ final class HostileRequests {
             Charset charset) {
 
         boolean isJson() {
-            return body != null && ApiContract.JSON.equals(headers.get("Content-Type"));
+            return body != null && RoutedOperation.JSON.equals(headers.get("Content-Type"));
         }
 
         @Override
@@ -88,11 +87,11 @@ final class HostileRequests {
         }
     }
 
-    Request valid(Operation operation, Set<String> roles, Random random) {
+    Request valid(RoutedOperation operation, Set<String> roles, Random random) {
         return request(operation, role(operation, roles, random), false, random);
     }
 
-    Request hostile(Operation operation, Set<String> roles, Random random) {
+    Request hostile(RoutedOperation operation, Set<String> roles, Random random) {
         var role = switch (random.nextInt(20)) {
             case 0 -> "";
             case 1 -> "forged";
@@ -102,12 +101,12 @@ final class HostileRequests {
         return request(operation, role, true, random);
     }
 
-    private static String role(Operation operation, Set<String> roles, Random random) {
+    private static String role(RoutedOperation operation, Set<String> roles, Random random) {
         var allowed = operation.roles().stream().filter(roles::contains).toList();
         return any(allowed.isEmpty() ? List.copyOf(roles) : allowed, random);
     }
 
-    private Request request(Operation operation, String role, boolean hostile, Random random) {
+    private Request request(RoutedOperation operation, String role, boolean hostile, Random random) {
         var path = operation.path();
         var query = new ArrayList<String>();
         var headers = new LinkedHashMap<String, String>();
@@ -127,22 +126,22 @@ final class HostileRequests {
                 }
             }
         }
-        headers.put("Accept", operation.answersJson() ? ApiContract.JSON : "*/*");
+        headers.put("Accept", operation.answersJson() ? RoutedOperation.JSON : "*/*");
         var at = query.isEmpty() ? path : path + '?' + String.join("&", query);
-        if (operation.bodies().isEmpty()) {
+        if (operation.documented().requestContent().isEmpty()) {
             return new Request(operation, role, at, headers, null, StandardCharsets.UTF_8);
         }
-        if (operation.takesJson()) {
+        if (operation.documented().takesJson()) {
             var text = hostile && random.nextInt(5) > 0
                     ? bodies.invalidBody(operation, random)
                     : bodies.validBody(operation, random);
             var type = hostile && random.nextInt(25) == 0
                     ? any(List.of("text/plain", "application/xml", "application/json;charset=utf-16"), random)
-                    : ApiContract.JSON;
+                    : RoutedOperation.JSON;
             headers.put("Content-Type", type);
             return new Request(operation, role, at, headers, text, StandardCharsets.UTF_8);
         }
-        var mediaType = any(List.copyOf(operation.bodies().propertyNames()), random);
+        var mediaType = any(List.copyOf(operation.documented().requestContent().propertyNames()), random);
         headers.put("Content-Type", hostile && random.nextInt(10) == 0 ? "text/html" : mediaType);
         return new Request(
                 operation, role, at, headers, bodies.nonJsonBody(mediaType, random), StandardCharsets.ISO_8859_1);
@@ -159,7 +158,7 @@ final class HostileRequests {
                 .orElseGet(() -> parameter.path("example").asString("x")));
     }
 
-    private String queryValue(Operation operation, JsonNode parameter, boolean hostile, Random random) {
+    private String queryValue(RoutedOperation operation, JsonNode parameter, boolean hostile, Random random) {
         var name = parameter.path("name").asString();
         if (hostile) {
             var text = name.equals("cursor") ? any(CURSORS, random) : any(HostileBodies.TEXTS, random);

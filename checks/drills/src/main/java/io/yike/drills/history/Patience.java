@@ -1,10 +1,10 @@
 package io.yike.drills.history;
 
+import io.yike.cli.invariants.InvariantCheck.Harm;
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.CancellableWait;
 import io.yike.demo.city.api.RequestObserver;
-import io.yike.cli.invariants.InvariantCheck.Harm;
-import io.yike.cli.invariants.InvariantCheck.Invariant;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.yike.drills.history;
 
+import io.yike.cli.invariants.InvariantCheck.Invariant;
 import io.yike.demo.StackAddresses;
 import io.yike.demo.city.api.CancellableWait;
-import io.yike.cli.invariants.InvariantCheck.Invariant;
 import io.yike.drills.check.OpenOrders;
 import io.yike.drills.check.StackCheck;
 import io.yike.drills.check.StockSnapshot;

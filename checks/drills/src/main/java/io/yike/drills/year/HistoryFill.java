@@ -1,8 +1,8 @@
 package io.yike.drills.year;
 
-import io.yike.demo.StackAddresses;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.engine.PostgresServer;
+import io.yike.demo.StackAddresses;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

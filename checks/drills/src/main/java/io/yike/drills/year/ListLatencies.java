@@ -1,11 +1,8 @@
 package io.yike.drills.year;
 
+import io.yike.sdk.Call;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,36 +55,30 @@ public final class ListLatencies {
         }
     }
 
-    private final HttpClient http;
-    private final URI gateway;
     private final ListRequests requests;
     private final CpuMeter meter;
 
-    private ListLatencies(HttpClient http, URI gateway, ListRequests requests, CpuMeter meter) {
+    private ListLatencies(ListRequests requests, CpuMeter meter) {
         this.meter = meter;
-        this.http = http;
-        this.gateway = gateway;
+
         this.requests = requests;
     }
 
     /// Measures every list.
     ///
     /// @throws IOException if a response is neither 200 nor a timeout
-    public static List<Latency> measure(URI gateway, ListRequests requests, CpuMeter meter, Consumer<String> progress)
+    public static List<Latency> measure(ListRequests requests, CpuMeter meter, Consumer<String> progress)
             throws Exception {
-        try (var http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            var lists = new ListLatencies(http, gateway, requests, meter);
-            for (var line : ListRequests.ALL) {
-                lists.measure(line, WARM_UP);
-            }
-            var latencies = new ArrayList<Latency>();
-            for (var line : ListRequests.ALL) {
-                latencies.add(lists.measure(line, SAMPLES));
-                progress.accept(latencies.getLast().toString());
-            }
-            return latencies;
+        var lists = new ListLatencies(requests, meter);
+        for (var line : ListRequests.ALL) {
+            lists.measure(line, WARM_UP);
         }
+        var latencies = new ArrayList<Latency>();
+        for (var line : ListRequests.ALL) {
+            latencies.add(lists.measure(line, SAMPLES));
+            progress.accept(latencies.getLast().toString());
+        }
+        return latencies;
     }
 
     /// Measures one list. Every second request is for the next page, if there is one.
@@ -126,19 +117,18 @@ public final class ListLatencies {
     }
 
     private Response get(ListRequests.Request request, String cursor) throws IOException, InterruptedException {
-        var get = HttpRequest.newBuilder(gateway.resolve(request.path() + cursor))
-                .header("Authorization", "Bearer " + request.caller().bearer())
-                .header("Accept", "application/json")
-                .timeout(MAX_TIME_PER_LIST)
-                .build();
+        var get = new Call("GET", request.path() + cursor);
         long begun = System.nanoTime();
-        var response = http.send(get, BodyHandlers.ofString());
+        var response = request.caller().sendOnce(get, MAX_TIME_PER_LIST);
         double millis = (System.nanoTime() - begun) / 1e6;
         // A query that timed out is a slow sample, and the other lists are still worth timing.
         boolean isTimeout = response.statusCode() == 503 && millis >= TIMEOUT_AT_LEAST.toMillis();
         if (response.statusCode() != 200 && !isTimeout) {
-            throw new IOException(
-                    "GET %s returned %d: %s".formatted(get.uri(), response.statusCode(), response.body()));
+            throw new IOException("GET %s returned %d: %s"
+                    .formatted(
+                            response.uri(),
+                            response.statusCode(),
+                            new String(response.body(), StandardCharsets.UTF_8)));
         }
         return new Response(millis, JsonMapper.shared().readTree(response.body()));
     }

@@ -2,10 +2,10 @@ package io.yike.drills.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.demo.DemoCity.RushResult;
 import io.yike.cli.commands.Yike;
 import io.yike.cli.invariants.InvariantCheck.Harm;
 import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.demo.DemoCity.RushResult;
 import io.yike.drills.chaos.ChaosReport.Confirmed;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.yike.drills.check;
 
-import io.yike.engines.TemporaryPostgres;
 import io.yike.cli.DatabaseAddress;
 import io.yike.cli.invariants.Database;
+import io.yike.engines.TemporaryPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.yike.drills.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.yike.demo.provider.SandboxProvider;
 import io.yike.cli.invariants.Agreement;
 import io.yike.cli.invariants.InvariantCheck.Invariant;
+import io.yike.demo.provider.SandboxProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,29 +1,28 @@
 package io.yike.demo.city.api;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiResult.Refused;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.ApiResult.Unchanged;
-import io.yike.cli.ClientCredentials;
+import io.yike.sdk.Call;
+import io.yike.sdk.ProblemException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.URI;
-import java.net.URLEncoder;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// An API client with its own credentials, such as the points of sale of a chain.
+/// An API client with its own credentials, such as the points of sale of a chain. The Java SDK gets its tokens and
+/// sends
+/// its requests.
 ///
 /// Every request can be retried: one that creates something carries an idempotency key, and the others are idempotent
 /// anyway. After a lost response, 429, 502, 503 or 504, the client retries for up to [#GIVE_UP_AFTER], not
@@ -31,44 +30,36 @@ import tools.jackson.databind.JsonNode;
 public final class ApiClient {
 
     private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(3);
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(35);
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(250);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(8);
-    private static final Duration RENEW_BEFORE_EXPIRY = Duration.ofSeconds(60);
 
-    private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+    static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     private final Connection connection;
     private final ClientCredentials credentials;
-    private @Nullable Token token;
+    private volatile io.yike.sdk.Connection sdk;
 
     public ApiClient(Connection connection, ClientCredentials credentials) {
         this.connection = connection;
         this.credentials = credentials;
+        this.sdk = connection.sdk(credentials);
     }
 
     public <T> ApiResult<T> get(String path, Class<T> type) {
-        return exchange(new Call(path, request().GET()), type);
+        return getIfChanged(path, null, type);
     }
 
     /// Sends a conditional GET.
     ///
     /// @param etag the ETag of the previous response; null for the first request
     public <T> ApiResult<T> getIfChanged(String path, @Nullable String etag, Class<T> type) {
-        var request = request().GET();
-        if (etag != null) {
-            request.header("If-None-Match", etag);
-        }
-        return exchange(new Call(path, request), type);
+        var call = new Call("GET", path);
+        return exchange(path, etag == null ? call : call.header("If-None-Match", etag), type);
     }
 
     /// Creates or replaces a resource with PUT.
     public <T> ApiResult<T> put(String path, Object body, Class<T> type) {
-        return exchange(
-                new Call(
-                        path,
-                        request().header("Content-Type", "application/json").PUT(json(body))),
-                type);
+        return exchange(path, json("PUT", path, body), type);
     }
 
     /// Replaces a resource whose `PUT` needs `If-Match`, whichever version it has now.
@@ -82,31 +73,19 @@ public final class ApiClient {
 
     /// Replaces that version of a resource.
     public ApiResult<JsonNode> replace(String path, String etag, Object body) {
-        var request = request().header("Content-Type", "application/json").header("If-Match", etag);
-        return exchange(new Call(path, request.PUT(json(body))), JsonNode.class);
+        return exchange(path, json("PUT", path, body).header("If-Match", etag), JsonNode.class);
     }
 
     /// Sends a POST that is idempotent without a key.
     public <T> ApiResult<T> post(String path, Object body, Class<T> type) {
-        return exchange(
-                new Call(
-                        path,
-                        request().header("Content-Type", "application/json").POST(json(body))),
-                type);
+        return exchange(path, json("POST", path, body), type);
     }
 
     /// Sends a POST that creates something.
     ///
     /// @param idempotencyKey unique for each intended effect
     public <T> ApiResult<T> post(String path, String idempotencyKey, Object body, Class<T> type) {
-        return exchange(
-                new Call(
-                        path,
-                        request()
-                                .header("Content-Type", "application/json")
-                                .header(IDEMPOTENCY_KEY, idempotencyKey)
-                                .POST(json(body))),
-                type);
+        return exchange(path, json("POST", path, body).header(IDEMPOTENCY_KEY, idempotencyKey), type);
     }
 
     /// Posts a text body, such as a bulk import.
@@ -114,25 +93,27 @@ public final class ApiClient {
     /// @param contentType e.g. `text/csv`
     public <T> ApiResult<T> postText(
             String path, String idempotencyKey, String contentType, String text, Class<T> type) {
-        return exchange(
-                new Call(
-                        path,
-                        request()
-                                .header("Content-Type", contentType)
-                                .header(IDEMPOTENCY_KEY, idempotencyKey)
-                                .POST(BodyPublishers.ofString(text))),
-                type);
+        var call = new Call("POST", path).bytes(text.getBytes(StandardCharsets.UTF_8), contentType);
+        return exchange(path, call.header(IDEMPOTENCY_KEY, idempotencyKey), type);
     }
 
     /// Posts a binary body. Sending it again must have no further effect.
     public <T> ApiResult<T> postBytes(String path, byte[] bytes, Class<T> type) {
-        return exchange(
-                new Call(
-                        path,
-                        request()
-                                .header("Content-Type", "application/octet-stream")
-                                .POST(BodyPublishers.ofByteArray(bytes))),
-                type);
+        return exchange(path, new Call("POST", path).bytes(bytes, "application/octet-stream"), type);
+    }
+
+    /// Sends a call without a retry, for callers that time or inspect the response, whatever its status.
+    public HttpResponse<byte[]> sendOnce(Call call, Duration timeout) throws IOException {
+        return send(sdk.withTimeout(timeout), call);
+    }
+
+    /// The current access token, for callers that send their own requests.
+    public String bearer() throws IOException {
+        try {
+            return sdk.authorization().substring("Bearer ".length());
+        } catch (UncheckedIOException broken) {
+            throw broken.getCause();
+        }
     }
 
     /// Passes each message of an event stream to the listener. After a broken connection, it resumes behind the last
@@ -143,12 +124,13 @@ public final class ApiClient {
         var until = connection.clock().instant().plus(within);
         var lines = new EventStream();
         while (connection.waits().isActive() && connection.clock().instant().isBefore(until)) {
-            var request = request().GET().setHeader("Accept", "text/event-stream");
-            lines.lastId().ifPresent(id -> request.setHeader("Last-Event-ID", id));
             try (var watchdog = new Watchdog()) {
-                request.timeout(
-                        Duration.between(connection.clock().instant(), until).plusSeconds(1));
-                var response = send(new Call(path, request), BodyHandlers.ofInputStream());
+                var request = HttpRequest.newBuilder(connection.anyGateway().resolve(path))
+                        .header("Accept", "text/event-stream")
+                        .timeout(Duration.between(connection.clock().instant(), until)
+                                .plusSeconds(1));
+                lines.lastId().ifPresent(id -> request.header("Last-Event-ID", id));
+                var response = openStream(request);
                 try (var body = response.body()) {
                     if (response.statusCode() == 200) {
                         watchdog.closeAfter(Duration.between(connection.clock().instant(), until), body);
@@ -177,13 +159,13 @@ public final class ApiClient {
         boolean on(T message);
     }
 
-    private <T> ApiResult<T> exchange(Call call, Class<T> type) {
+    private <T> ApiResult<T> exchange(String path, Call call, Class<T> type) {
         var giveUpAt = healthyTime().plus(GIVE_UP_AFTER);
         String last = "";
         for (int attempt = 0; connection.waits().isActive(); attempt++) {
             Duration wait = backOff(attempt);
             try {
-                var response = send(call, BodyHandlers.ofByteArray());
+                var response = send(sdk, call);
                 if (!isRetried(response.statusCode(), response.body())) {
                     return read(response, type);
                 }
@@ -195,7 +177,7 @@ public final class ApiClient {
             }
             connection.countRetry();
             if (healthyTime().plus(wait).isAfter(giveUpAt)) {
-                connection.observer().gaveUp(call.path(), last);
+                connection.observer().gaveUp(path, last);
                 throw new ApiException("gave up after " + GIVE_UP_AFTER.toSeconds() + " s: " + last);
             }
             connection.waits().wait(wait);
@@ -207,50 +189,31 @@ public final class ApiClient {
         return connection.clock().instant().minus(connection.observer().downtime());
     }
 
-    private <T> HttpResponse<T> send(Call call, BodyHandler<T> handler) throws IOException {
-        var response = sendOnce(call, handler);
-        if (response.statusCode() == 401) {
-            discardToken();
-            response = sendOnce(call, handler);
+    private static HttpResponse<byte[]> send(io.yike.sdk.Connection sdk, Call call) throws IOException {
+        try {
+            return sdk.send(call);
+        } catch (ProblemException refused) {
+            return refused.response();
+        } catch (UncheckedIOException broken) {
+            throw broken.getCause();
         }
-        return response;
     }
 
-    /// Sends the request to the next gateway in turn, so that a retry goes to another one.
-    private <T> HttpResponse<T> sendOnce(Call call, BodyHandler<T> handler) throws IOException {
+    /// Opens an event stream, with a new token if the present one is refused.
+    private HttpResponse<InputStream> openStream(HttpRequest.Builder request) throws IOException {
         try {
-            var request = call.request()
-                    .copy()
-                    .uri(resolve(call.path()))
-                    .setHeader("Authorization", "Bearer " + bearer())
-                    .build();
-            var attempt = connection
-                    .observer()
-                    .sent(
-                            credentials.clientId(),
-                            request.method(),
-                            call.path(),
-                            request.headers().firstValue(IDEMPOTENCY_KEY).orElse(null));
-            return sendObserved(attempt, request, handler);
+            for (boolean isRenewed = false; ; isRenewed = true) {
+                request.setHeader("Authorization", "Bearer " + bearer());
+                var response = connection.send(credentials, request.build(), BodyHandlers.ofInputStream());
+                if (response.statusCode() != 401 || isRenewed) {
+                    return response;
+                }
+                response.body().close();
+                sdk = connection.sdk(credentials);
+            }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new ApiException("interrupted", interrupted);
-        }
-    }
-
-    private <T> HttpResponse<T> sendObserved(
-            RequestObserver.Attempt attempt, HttpRequest request, BodyHandler<T> handler)
-            throws IOException, InterruptedException {
-        try {
-            var response = connection.http().send(request, handler);
-            attempt.answered(response.statusCode(), response.body() instanceof byte[] body ? body : new byte[0]);
-            return response;
-        } catch (IOException broken) {
-            attempt.unanswered(broken);
-            throw broken;
-        } catch (InterruptedException interrupted) {
-            attempt.unanswered(new InterruptedIOException("interrupted"));
-            throw interrupted;
         }
     }
 
@@ -307,67 +270,7 @@ public final class ApiClient {
                 .orElse(SHORTEST_WAIT.multipliedBy(4));
     }
 
-    private static HttpRequest.Builder request() {
-        return HttpRequest.newBuilder().timeout(RESPONSE_TIMEOUT).header("Accept", "application/json");
+    private Call json(String method, String path, Object body) {
+        return new Call(method, path).bytes(connection.json().writeValueAsBytes(body), "application/json");
     }
-
-    private URI resolve(String path) {
-        return connection.gateway().resolve(path);
-    }
-
-    private BodyPublisher json(Object body) {
-        return BodyPublishers.ofString(connection.write(body));
-    }
-
-    private synchronized void discardToken() {
-        token = null;
-    }
-
-    /// The current access token, for callers that send their own requests.
-    public synchronized String bearer() throws IOException, InterruptedException {
-        var now = connection.clock().instant();
-        var current = token;
-        if (current == null || current.renewAt().isBefore(now)) {
-            current = newToken(now);
-            token = current;
-        }
-        return current.value();
-    }
-
-    private Token newToken(Instant now) throws IOException, InterruptedException {
-        var response = connection
-                .http()
-                .send(
-                        HttpRequest.newBuilder(resolve("/oauth2/token"))
-                                .timeout(RESPONSE_TIMEOUT)
-                                .header("Authorization", basic())
-                                .header("Content-Type", "application/x-www-form-urlencoded")
-                                .POST(BodyPublishers.ofString("grant_type=client_credentials"))
-                                .build(),
-                        BodyHandlers.ofByteArray());
-        if (isTransient(response.statusCode())) {
-            throw new IOException("the token request failed: " + response.statusCode());
-        }
-        if (response.statusCode() != 200) {
-            connection.observer().gaveUp("/oauth2/token", "status " + response.statusCode());
-            throw new ApiException("no token for " + credentials.clientId() + ": " + response.statusCode());
-        }
-        var body = connection.json().readTree(response.body());
-        return new Token(
-                body.path("access_token").asString(),
-                now.plusSeconds(body.path("expires_in").asLong()).minus(RENEW_BEFORE_EXPIRY));
-    }
-
-    /// The HTTP Basic header value. Id and secret are form-encoded before they are joined (RFC 6749, 2.3.1).
-    private String basic() {
-        String pair = URLEncoder.encode(credentials.clientId(), StandardCharsets.UTF_8)
-                + ":"
-                + URLEncoder.encode(credentials.clientSecret(), StandardCharsets.UTF_8);
-        return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /// A request whose gateway has not been chosen yet.
-    private record Call(String path, HttpRequest.Builder request) {}
-
-    private record Token(String value, Instant renewAt) {}
 }

@@ -101,15 +101,8 @@ public final class BrowserSession {
         var request = call.uri(gateway.resolve(path))
                 .timeout(TIMEOUT)
                 .header("Cookie", cookie)
-                .header("X-Yike-Page", "1")
-                .build();
-        try (var http = HttpClient.newHttpClient()) {
-            var response = http.send(request, HttpResponse.BodyHandlers.ofString());
-            if (response.statusCode() >= 300) {
-                throw new IOException(path + " returned " + response.statusCode() + ": " + response.body());
-            }
-            return JsonMapper.shared().readTree(response.body());
-        }
+                .header("X-Yike-Page", "1");
+        return JsonMapper.shared().readTree(PlainHttp.read(request));
     }
 
     private static HttpRequest.Builder page(URI uri) {

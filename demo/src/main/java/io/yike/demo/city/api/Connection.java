@@ -1,9 +1,16 @@
 package io.yike.demo.city.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.yike.cli.ClientCredentials;
 import io.yike.contracts.booking.model.HoursJson;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Connection implements AutoCloseable {
 
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(3);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(35);
+    private static final String TOKEN_PATH = "/oauth2/token";
 
     private final List<URI> gateways;
     private final Clock clock;
@@ -63,8 +72,65 @@ public final class Connection implements AutoCloseable {
         return gateways.get(Math.floorMod(turn.getAndIncrement(), gateways.size()));
     }
 
-    HttpClient http() {
-        return http;
+    /// A gateway's URL for a request that [#send] will direct.
+    URI anyGateway() {
+        return gateways.getFirst();
+    }
+
+    /// Returns the SDK's connection for a client. It makes one attempt, because [ApiClient] decides on retries.
+    io.yike.sdk.Connection sdk(ClientCredentials client) {
+        return io.yike.sdk.Connection.to(anyGateway())
+                .withTransport(request -> TOKEN_PATH.equals(request.uri().getPath())
+                        ? requestToken(client, request)
+                        : send(client, request, BodyHandlers.ofByteArray()))
+                .withRetries(1, Duration.ZERO)
+                .withTimeout(RESPONSE_TIMEOUT)
+                .withClient(client.clientId(), client.clientSecret());
+    }
+
+    /// Sends a request to the next gateway in turn, and reports it to the observer.
+    <T> HttpResponse<T> send(ClientCredentials client, HttpRequest request, BodyHandler<T> handler)
+            throws IOException, InterruptedException {
+        var attempt = observer.sent(
+                client.clientId(),
+                request.method(),
+                pathOf(request),
+                request.headers().firstValue(ApiClient.IDEMPOTENCY_KEY).orElse(null));
+        try {
+            var response = http.send(toNextGateway(request), handler);
+            attempt.answered(response.statusCode(), response.body() instanceof byte[] body ? body : new byte[0]);
+            return response;
+        } catch (IOException broken) {
+            attempt.unanswered(broken);
+            throw broken;
+        } catch (InterruptedException interrupted) {
+            attempt.unanswered(new InterruptedIOException("interrupted"));
+            throw interrupted;
+        }
+    }
+
+    private HttpResponse<byte[]> requestToken(ClientCredentials client, HttpRequest request)
+            throws IOException, InterruptedException {
+        var response = http.send(toNextGateway(request), BodyHandlers.ofByteArray());
+        if (ApiClient.isTransient(response.statusCode())) {
+            throw new IOException("the token request failed: " + response.statusCode());
+        }
+        if (response.statusCode() != 200) {
+            observer.gaveUp(TOKEN_PATH, "status " + response.statusCode());
+            throw new ApiException("no token for " + client.clientId() + ": " + response.statusCode());
+        }
+        return response;
+    }
+
+    private HttpRequest toNextGateway(HttpRequest request) {
+        return HttpRequest.newBuilder(request, (_, _) -> true)
+                .uri(gateway().resolve(pathOf(request)))
+                .build();
+    }
+
+    private static String pathOf(HttpRequest request) {
+        String query = request.uri().getRawQuery();
+        return request.uri().getRawPath() + (query == null ? "" : "?" + query);
     }
 
     JsonMapper json() {

@@ -67,8 +67,8 @@ public final class OrderHistory {
     ///
     /// @param originals orders that were paid by token; those that have not ended are ignored
     public void fill(List<UUID> originals, Instant now) throws SQLException, IOException, InterruptedException {
-        try (var databases = OrderDatabases.open(stack);
-                var payments = new SandboxPayments(stack.paymentProvider(), providerKey)) {
+        try (var databases = OrderDatabases.open(stack)) {
+            var payments = new SandboxPayments(stack.paymentProvider(), providerKey);
             var left = work == null ? plan(originals, now, databases) : work;
             work = left;
             while (!left.copies().isEmpty()) {

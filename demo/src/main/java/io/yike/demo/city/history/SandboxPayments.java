@@ -1,31 +1,19 @@
 package io.yike.demo.city.history;
 
+import io.yike.demo.city.api.SimulatorClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Makes a copied order's payment at the sandbox provider, so that its books match the ledger and refunds work.
-final class SandboxPayments implements AutoCloseable {
+final class SandboxPayments {
 
-    private static final JsonMapper JSON = JsonMapper.shared();
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final URI provider;
-    private final String key;
+    private final SimulatorClient provider;
 
     SandboxPayments(URI provider, String key) {
-        this.provider = provider;
-        this.key = key;
+        this.provider = new SimulatorClient(provider, key);
     }
 
     /// Authorises the same amount as the original, and captures or releases it likewise. Repeating it
@@ -56,25 +44,7 @@ final class SandboxPayments implements AutoCloseable {
         return id;
     }
 
-    private JsonNode post(UUID orderId, String path, Map<String, Object> body)
-            throws IOException, InterruptedException {
-        var response = http.send(
-                HttpRequest.newBuilder(provider.resolve(path))
-                        .timeout(TIMEOUT)
-                        .header("Authorization", "Bearer " + key)
-                        .header("Content-Type", "application/json")
-                        .header("Idempotency-Key", orderId + path.substring(path.lastIndexOf('/')))
-                        .POST(BodyPublishers.ofString(JSON.writeValueAsString(body)))
-                        .build(),
-                BodyHandlers.ofString());
-        if (response.statusCode() >= 300) {
-            throw new IOException("the payment provider returned " + response.statusCode() + " for " + path);
-        }
-        return JSON.readTree(response.body());
-    }
-
-    @Override
-    public void close() {
-        http.shutdownNow();
+    private JsonNode post(UUID orderId, String path, Map<String, Object> body) throws IOException {
+        return provider.post(path, orderId + path.substring(path.lastIndexOf('/')), body);
     }
 }

@@ -1,5 +1,6 @@
 package io.yike.demo.city.load;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.contracts.order.model.PriceJson;
 import io.yike.demo.city.Canteen;
 import io.yike.demo.city.Parallel;
@@ -11,7 +12,6 @@ import io.yike.demo.city.api.ApiResult;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.Shop;
-import io.yike.cli.ClientCredentials;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.LocalDate;

@@ -1,5 +1,6 @@
 package io.yike.demo.city.samples;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.TimeWindowJson;
 import io.yike.contracts.order.model.BasketLineJson;
@@ -27,7 +28,6 @@ import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.BrowserSession;
 import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Streets;
-import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -3,20 +3,17 @@ package io.yike.demo.city.samples;
 import io.yike.demo.city.Players;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiException;
+import io.yike.demo.city.api.SimulatorClient;
 import io.yike.demo.city.tours.TourResident;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Verifies the phone number of the resident whom a visitor plays, because a voucher requires one. The operator
 /// enters the verification code, which the sandbox provider has received.
@@ -29,8 +26,7 @@ final class SamplePhone {
     private record Requested(String codeId, int earlier) {}
 
     private final Town town;
-    private final URI provider;
-    private final String key;
+    private final SimulatorClient provider;
 
     /// A retry waits for the same code, because a phone gets only one each minute.
     private @Nullable Requested requested;
@@ -39,8 +35,7 @@ final class SamplePhone {
     /// @param key its API key
     SamplePhone(Town town, URI provider, String key) {
         this.town = town;
-        this.provider = provider;
-        this.key = key;
+        this.provider = new SimulatorClient(provider, key);
     }
 
     /// Leaves the number to another account that has it already.
@@ -72,14 +67,6 @@ final class SamplePhone {
 
     private List<String> codes() throws IOException, InterruptedException {
         var query = "/messages?to=" + URLEncoder.encode(TourResident.PHONE, StandardCharsets.UTF_8);
-        var request = HttpRequest.newBuilder(provider.resolve(query))
-                .header("Authorization", "Bearer " + key)
-                .timeout(Duration.ofSeconds(10))
-                .build();
-        try (var http = HttpClient.newHttpClient()) {
-            return JsonMapper.shared()
-                    .readTree(http.send(request, BodyHandlers.ofString()).body())
-                    .findValuesAsString("code");
-        }
+        return provider.get(query).findValuesAsString("code");
     }
 }

@@ -1,5 +1,6 @@
 package io.yike.demo.city.samples;
 
+import io.yike.cli.engine.Folders;
 import io.yike.contracts.identity.model.NewOrganisationJson;
 import io.yike.contracts.identity.model.OrganisationJson;
 import io.yike.contracts.identity.model.OrganisationKindJson;
@@ -16,7 +17,6 @@ import io.yike.demo.city.district.Name;
 import io.yike.demo.city.district.Shop;
 import io.yike.demo.city.load.Workloads;
 import io.yike.demo.city.setup.Clients;
-import io.yike.cli.engine.Folders;
 import io.yike.travel.Coordinate;
 import java.io.IOException;
 import java.time.Duration;

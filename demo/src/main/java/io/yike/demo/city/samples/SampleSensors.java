@@ -14,12 +14,12 @@ import io.yike.demo.city.Registry;
 import io.yike.demo.city.SharedFacilities;
 import io.yike.demo.city.Town;
 import io.yike.demo.city.api.ApiResult.Success;
+import io.yike.demo.city.api.PlainHttp;
 import io.yike.demo.city.district.Address;
 import io.yike.demo.city.district.Name;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -108,27 +108,23 @@ final class SampleSensors {
     }
 
     private void report(URI uplinks, String secret) {
-        try (var http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            int frame = 0;
-            do {
-                frame++;
-                for (String devEui : List.of(UNKNOWN, CONNECTED)) {
-                    var request = HttpRequest.newBuilder(uplinks)
-                            .timeout(Duration.ofSeconds(30))
-                            .header("Content-Type", "application/json")
-                            .header("X-Sensor-Secret", secret)
-                            .POST(BodyPublishers.ofString(uplink(devEui, frame)));
-                    try {
-                        http.send(request.build(), BodyHandlers.discarding());
-                    } catch (IOException lost) {
-                        LOG.log(Level.DEBUG, "an uplink was lost", lost);
-                    }
+
+        int frame = 0;
+        do {
+            frame++;
+            for (String devEui : List.of(UNKNOWN, CONNECTED)) {
+                var request = HttpRequest.newBuilder(uplinks)
+                        .timeout(Duration.ofSeconds(30))
+                        .header("Content-Type", "application/json")
+                        .header("X-Sensor-Secret", secret)
+                        .POST(BodyPublishers.ofString(uplink(devEui, frame)));
+                try {
+                    PlainHttp.send(request, BodyHandlers.discarding());
+                } catch (IOException lost) {
+                    LOG.log(Level.DEBUG, "an uplink was lost", lost);
                 }
-            } while (town.waits().wait(INTERVAL));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+            }
+        } while (town.waits().wait(INTERVAL));
     }
 
     private String uplink(String devEui, int frame) {

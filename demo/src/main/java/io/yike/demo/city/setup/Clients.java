@@ -1,5 +1,6 @@
 package io.yike.demo.city.setup;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.contracts.identity.model.ClientPageJson;
 import io.yike.contracts.identity.model.ClientSecretJson;
 import io.yike.contracts.identity.model.ClientWithSecretJson;
@@ -7,7 +8,6 @@ import io.yike.contracts.identity.model.NewClientJson;
 import io.yike.contracts.identity.model.RoleJson;
 import io.yike.demo.city.Registry;
 import io.yike.demo.city.api.ApiClient;
-import io.yike.cli.ClientCredentials;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.yike.demo.city.tours;
 
+import io.yike.cli.ClientCredentials;
 import io.yike.contracts.order.model.OrderJson;
 import io.yike.contracts.order.model.OrderPageJson;
 import io.yike.demo.city.Players;
@@ -10,7 +11,6 @@ import io.yike.demo.city.api.BrowserSession;
 import io.yike.demo.city.district.Address;
 import io.yike.demo.city.district.Item;
 import io.yike.demo.city.district.Shop;
-import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

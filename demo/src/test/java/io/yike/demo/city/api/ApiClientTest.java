@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.api.ApiResult.Refused;
 import io.yike.demo.city.api.ApiResult.Success;
 import io.yike.demo.city.api.ApiResult.Unchanged;
-import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

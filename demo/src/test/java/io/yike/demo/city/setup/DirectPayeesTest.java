@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.yike.cli.ClientCredentials;
 import io.yike.demo.city.OrderGenerator;
 import io.yike.demo.city.OrderRequests;
 import io.yike.demo.city.api.ApiClient;
 import io.yike.demo.city.api.Connection;
 import io.yike.demo.city.district.District;
-import io.yike.cli.ClientCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

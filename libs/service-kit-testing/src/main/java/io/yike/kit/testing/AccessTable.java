@@ -1,6 +1,7 @@
 package io.yike.kit.testing;
 
 import io.yike.kit.security.Role;
+import io.yike.openapi.Contract;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

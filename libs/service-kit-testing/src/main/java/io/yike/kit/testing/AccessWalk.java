@@ -7,6 +7,7 @@ import io.yike.kit.security.Party;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.AccessTable.Actor;
 import io.yike.kit.testing.AccessTable.Row;
+import io.yike.openapi.Contract;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

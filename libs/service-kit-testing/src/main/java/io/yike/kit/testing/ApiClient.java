@@ -1,6 +1,7 @@
 package io.yike.kit.testing;
 
 import io.yike.kit.security.Caller;
+import io.yike.openapi.Contract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

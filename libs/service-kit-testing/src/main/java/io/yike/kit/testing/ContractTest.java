@@ -8,6 +8,8 @@ import io.yike.kit.event.DeadLetters;
 import io.yike.kit.production.WeakSecrets;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Role;
+import io.yike.openapi.Contract;
+import io.yike.openapi.Edit;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;

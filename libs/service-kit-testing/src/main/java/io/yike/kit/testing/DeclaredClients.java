@@ -1,5 +1,6 @@
 package io.yike.kit.testing;
 
+import io.yike.openapi.Contract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;

@@ -3,6 +3,7 @@ package io.yike.kit.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.openapi.Contract;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

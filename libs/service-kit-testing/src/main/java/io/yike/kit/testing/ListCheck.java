@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.trace.RequestIds;
+import io.yike.openapi.Contract;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

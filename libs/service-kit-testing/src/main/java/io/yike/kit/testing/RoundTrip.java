@@ -1,5 +1,7 @@
 package io.yike.kit.testing;
 
+import io.yike.openapi.Contract;
+import io.yike.openapi.Edit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.yike.kit.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.openapi.Contract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

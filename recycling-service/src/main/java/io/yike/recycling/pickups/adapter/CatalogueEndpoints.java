@@ -1,6 +1,5 @@
 package io.yike.recycling.pickups.adapter;
 
-import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.recycling.model.NewPickupItemJson;
 import io.yike.contracts.recycling.model.PickupItemJson;
 import io.yike.contracts.recycling.model.PickupItemListJson;
@@ -20,6 +19,7 @@ import io.yike.recycling.pickups.domain.CatalogueItem;
 import io.yike.recycling.pickups.domain.Condition;
 import io.yike.recycling.pickups.domain.ItemKind;
 import io.yike.recycling.pickups.domain.Terms;
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import java.time.Clock;

@@ -1,6 +1,5 @@
 package io.yike.recycling.pickups.adapter;
 
-import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.recycling.api.PickupSupportApi;
 import io.yike.contracts.recycling.model.PickupChangeJson;
 import io.yike.contracts.recycling.model.PickupChangeListJson;
@@ -25,6 +24,7 @@ import io.yike.recycling.pickups.domain.Actor;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupChange;
 import io.yike.recycling.pickups.domain.PickupRefusal;
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.recycling.wire.Wire;
 import java.time.LocalDate;
 import java.util.List;

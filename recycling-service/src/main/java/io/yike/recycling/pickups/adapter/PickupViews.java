@@ -1,6 +1,5 @@
 package io.yike.recycling.pickups.adapter;
 
-import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.recycling.model.PickupQuoteJson;
 import io.yike.contracts.recycling.model.PickupSettlementJson;
@@ -21,6 +20,7 @@ import io.yike.recycling.pickups.domain.Charges;
 import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupNeeds;
 import io.yike.recycling.pickups.domain.Quote;
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.recycling.wire.Wire;
 import java.util.List;
 import java.util.Map;

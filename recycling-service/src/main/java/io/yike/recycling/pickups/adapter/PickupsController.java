@@ -1,6 +1,5 @@
 package io.yike.recycling.pickups.adapter;
 
-import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.MoneyJson;
 import io.yike.contracts.recycling.api.PickupsApi;
@@ -54,6 +53,7 @@ import io.yike.recycling.pickups.domain.Pickup;
 import io.yike.recycling.pickups.domain.PickupRefusal;
 import io.yike.recycling.pickups.domain.Quote;
 import io.yike.recycling.pickups.domain.Visit;
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import java.net.URI;

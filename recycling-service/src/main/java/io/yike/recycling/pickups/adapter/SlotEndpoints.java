@@ -1,6 +1,5 @@
 package io.yike.recycling.pickups.adapter;
 
-import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.contracts.recycling.model.NewPickupSlotJson;
 import io.yike.contracts.recycling.model.PickupSlotEditJson;
 import io.yike.contracts.recycling.model.PickupSlotJson;
@@ -16,6 +15,7 @@ import io.yike.recycling.pickups.OpenSlot;
 import io.yike.recycling.pickups.Slots;
 import io.yike.recycling.pickups.domain.Slot;
 import io.yike.recycling.pickups.domain.WeeklyPattern;
+import io.yike.recycling.pickups.wire.PickupWire;
 import io.yike.recycling.wire.Access;
 import io.yike.recycling.wire.Wire;
 import java.net.URI;

@@ -1,4 +1,4 @@
-package io.yike.kit.testing;
+package io.yike.openapi;
 
 import java.util.List;
 import java.util.Map;
@@ -10,11 +10,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What a contract says about a `PUT`: which resource it saves, and which fields it ignores, requires and removes.
-record Edit(Contract contract, Contract.Operation operation) {
+public record Edit(Contract contract, Contract.Operation operation) {
 
     /// Finds the operation that returns the saved resource: the `GET` of the same path, or else, for an item of a list,
     /// this operation. Empty if the request needs a field that the resource does not have, such as a password.
-    Optional<Contract.Operation> findReading() {
+    public Optional<Contract.Operation> findReading() {
         return contract.operations().stream()
                 .filter(other ->
                         other.path().equals(operation.path()) && other.method().equals("GET"))
@@ -26,7 +26,7 @@ record Edit(Contract contract, Contract.Operation operation) {
     }
 
     /// Returns the fields of the resource that the edit ignores.
-    Set<String> readOnlyFields() {
+    public Set<String> readOnlyFields() {
         Set<String> names = new TreeSet<>();
         findReading().ifPresent(reading -> {
             names.addAll(reading.responseFields().propertyNames());
@@ -37,7 +37,7 @@ record Edit(Contract contract, Contract.Operation operation) {
     }
 
     /// Finds the field in which a resource has this whole request, such as a tariff's `terms`.
-    Optional<String> findRequestField(Contract.Operation reading) {
+    public Optional<String> findRequestField(Contract.Operation reading) {
         return reading.responseFields().properties().stream()
                 .filter(field -> contract.resolved(field.getValue()).equals(operation.requestSchema()))
                 .map(Map.Entry::getKey)
@@ -45,7 +45,7 @@ record Edit(Contract contract, Contract.Operation operation) {
     }
 
     /// Returns the part of a body that must match the request's schema: neither read-only fields nor removals.
-    JsonNode writable(JsonNode body) {
+    public JsonNode writable(JsonNode body) {
         if (!(body.deepCopy() instanceof ObjectNode sent)) {
             return body;
         }
@@ -71,7 +71,7 @@ record Edit(Contract contract, Contract.Operation operation) {
     }
 
     /// Returns a request with only the fields that the contract requires, also inside objects.
-    JsonNode shortest(JsonNode resource) {
+    public JsonNode shortest(JsonNode resource) {
         return retainRequired(writable(resource), operation.requestSchema());
     }
 
@@ -90,7 +90,7 @@ record Edit(Contract contract, Contract.Operation operation) {
     }
 
     /// Returns a value for each optional field of the request that the example has, or that is a number or any text.
-    ObjectNode optionalValues() {
+    public ObjectNode optionalValues() {
         ObjectNode values = JsonNodeFactory.instance.objectNode();
         fields().properties().forEach(field -> {
             JsonNode schema = contract.resolved(field.getValue());
@@ -110,7 +110,7 @@ record Edit(Contract contract, Contract.Operation operation) {
     }
 
     /// Returns the value that removes a field: `null`, unless its description names an empty string or 0.
-    JsonNode removalOf(String field) {
+    public JsonNode removalOf(String field) {
         String description = fields().path(field).path("description").asString("");
         if (description.contains("an empty string")) {
             return JsonNodeFactory.instance.stringNode("");

@@ -1,4 +1,4 @@
-package io.yike.kit.testing;
+package io.yike.openapi;
 
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -136,6 +137,11 @@ public final class Contract {
             return path;
         }
 
+        /// Returns the operation as the document has it.
+        public JsonNode node() {
+            return node;
+        }
+
         /// Whether the operation requires a token.
         public boolean isSecured() {
             JsonNode security = node.has("security") ? node.path("security") : document.path("security");
@@ -150,7 +156,7 @@ public final class Contract {
         }
 
         /// Whether the gateway produces this status, in the same way for every operation.
-        boolean isAnsweredByTheGateway(int status) {
+        public boolean isAnsweredByTheGateway(int status) {
             String reference = node.path("responses")
                     .path(String.valueOf(status))
                     .path("$ref")
@@ -182,25 +188,26 @@ public final class Contract {
 
         /// Returns the ways in which a JSON request body violates the contract.
         public List<String> requestViolations(String body) {
+            return takesJson() ? parsed(body, this::requestViolations) : List.of();
+        }
+
+        /// Returns the ways in which a parsed request body violates the contract.
+        public List<String> requestViolations(JsonNode body) {
             JsonNode schema = requestContent().path("application/json").path("schema");
-            return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, writable(body));
+            JsonNode writable = asEdit().map(edit -> edit.writable(body)).orElse(body);
+            return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, writable);
         }
 
         /// Returns this operation as an edit, if it is a `PUT` that takes JSON.
-        Optional<Edit> asEdit() {
+        public Optional<Edit> asEdit() {
             return method.equals("PUT") && takesJson() ? Optional.of(new Edit(Contract.this, this)) : Optional.empty();
         }
 
-        private String writable(String body) {
-            return asEdit().map(edit -> edit.writable(MAPPER.readTree(body)).toString())
-                    .orElse(body);
-        }
-
-        JsonNode requestSchema() {
+        public JsonNode requestSchema() {
             return resolved(requestContent().path("application/json").path("schema"));
         }
 
-        JsonNode responseFields() {
+        public JsonNode responseFields() {
             JsonNode content = resolved(node.path("responses").path("200")).path("content");
             return resolved(content.path("application/json").path("schema")).path("properties");
         }
@@ -276,32 +283,32 @@ public final class Contract {
             return resolved(node.path("responses").path(String.valueOf(status))).path("content");
         }
 
-        boolean takesJson() {
+        public boolean takesJson() {
             return requestContent().has("application/json");
         }
 
         /// Whether the operation takes JSON and rejects unknown fields. False for a third party's format,
         /// which may have any field.
-        boolean takesOnlyKnownFields() {
+        public boolean takesOnlyKnownFields() {
             JsonNode schema = requestSchema();
             return takesJson()
                     && (schema.has("properties")
                             || !schema.path("type").asString("").equals("object"));
         }
 
-        boolean takesABody() {
+        public boolean takesABody() {
             return !requestContent().isEmpty();
         }
 
         /// Returns the media type to send, preferring JSON.
-        String bodyType() {
+        public String bodyType() {
             return takesJson()
                     ? "application/json"
                     : requestContent().propertyNames().iterator().next();
         }
 
         /// Returns an example JSON request body from the contract, if it has one.
-        Optional<JsonNode> exampleBody() {
+        public Optional<JsonNode> exampleBody() {
             JsonNode json = requestContent().path("application/json");
             if (json.has("example")) {
                 return Optional.of(json.path("example"));
@@ -316,7 +323,7 @@ public final class Contract {
         }
 
         /// Returns the path-level and operation-level parameters.
-        List<JsonNode> parameters() {
+        public List<JsonNode> parameters() {
             List<JsonNode> parameters = new ArrayList<>();
             pathItem.path("parameters").forEach(parameter -> parameters.add(resolved(parameter)));
             node.path("parameters").forEach(parameter -> parameters.add(resolved(parameter)));
@@ -324,7 +331,7 @@ public final class Contract {
         }
 
         /// Returns the names of the query parameters and body fields that are UUIDs.
-        Set<String> idsInQueryAndBody() {
+        public Set<String> idsInQueryAndBody() {
             Set<String> names = new TreeSet<>();
             parameters().stream()
                     .filter(parameter ->
@@ -334,7 +341,7 @@ public final class Contract {
             return names;
         }
 
-        private JsonNode requestContent() {
+        public JsonNode requestContent() {
             return resolved(node.path("requestBody")).path("content");
         }
 
@@ -353,12 +360,20 @@ public final class Contract {
     }
 
     private List<String> violations(String key, JsonNode schema, String body) {
+        return parsed(body, value -> violations(key, schema, value));
+    }
+
+    private List<String> violations(String key, JsonNode schema, JsonNode value) {
+        return schemas.computeIfAbsent(key, _ -> compiled(schema)).validate(value).stream()
+                .map(Object::toString)
+                .toList();
+    }
+
+    /// Runs a check on a text, unless that is not JSON.
+    public static List<String> parsed(String body, Function<JsonNode, List<String>> check) {
         try {
-            Schema compiled = schemas.computeIfAbsent(key, _ -> compiled(schema));
-            return compiled.validate(MAPPER.readTree(body)).stream()
-                    .map(Object::toString)
-                    .toList();
-        } catch (tools.jackson.core.JacksonException e) {
+            return check.apply(MAPPER.readTree(body));
+        } catch (JacksonException e) {
             return List.of("not JSON: " + e.getOriginalMessage());
         }
     }
@@ -426,7 +441,8 @@ public final class Contract {
         return schema.path("format").asString("").equals("uuid");
     }
 
-    JsonNode resolved(JsonNode node) {
+    /// Follows a `$ref`, and returns any other node as it is.
+    public JsonNode resolved(JsonNode node) {
         String reference = node.path("$ref").asString("");
         if (reference.isEmpty()) {
             return node;
@@ -462,7 +478,7 @@ public final class Contract {
     }
 
     /// Reads a YAML file of the contracts module by its relative path.
-    static JsonNode resource(String name) {
+    public static JsonNode resource(String name) {
         String resource = "/io/yike/contracts/" + name;
         try (InputStream in = Contract.class.getResourceAsStream(resource)) {
             if (in == null) {
