@@ -645,6 +645,7 @@ class OrderAccessIT extends CouponJourney {
                 .as(role, () -> by(caller).delete(path.get()))
                 .on("placeStandingOrders")
                 .as(role, () -> by(caller).post(meal() + "/standing-orders"));
+        walk.on("placeStandingOrders").free("resume", "only its link to this meal of the caller's own is changed");
     }
 
     private void menus(AccessWalk walk, Role role, Caller caller) {

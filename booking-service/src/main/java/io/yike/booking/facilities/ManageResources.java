@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -137,6 +138,23 @@ public class ManageResources {
                 .filter(Objects::nonNull)
                 .flatMap(hall -> findRefusal(room.facilityId(), room.kind(), hall, new HashSet<>()).stream())
                 .findFirst();
+    }
+
+    /// Like [#edit], but first checks the parent.
+    ///
+    /// @param refuse makes the exception for a parent that is refused
+    @Transactional
+    public Optional<Resource> moveAndEdit(
+            Resource previous,
+            @Nullable UUID parentId,
+            Resource.Profile profile,
+            boolean retired,
+            int cancelsAtMost,
+            Function<ParentRefusal, RuntimeException> refuse) {
+        checkNewParent(previous, parentId).map(refuse).ifPresent(refusal -> {
+            throw refusal;
+        });
+        return edit(previous, parentId, profile, retired, cancelsAtMost);
     }
 
     /// Saves an edit, and offers any time that it frees to the waiting list. Returns empty if a concurrent edit has

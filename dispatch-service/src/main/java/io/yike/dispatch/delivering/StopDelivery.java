@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /// Stops the delivery of an order that is about to end. The lock on the delivery decides whether the stop
 /// or the handover comes first.
@@ -39,10 +40,11 @@ public class StopDelivery implements DeadlineHandler {
         this.clock = clock;
     }
 
-    /// Cancels the order's delivery or recalls its bag, in the caller's transaction.
+    /// Cancels the order's delivery or recalls its bag.
     ///
     /// @param recallFault the party at fault if a bag in transit is recalled; null to let it continue
     /// @return the delivery afterwards; empty if it does not exist yet
+    @Transactional
     public Optional<Delivery> stop(UUID orderId, CancelReason reason, @Nullable Fault recallFault) {
         Instant now = clock.instant();
         Delivery before = deliveries.findLockedByOrder(orderId).orElse(null);

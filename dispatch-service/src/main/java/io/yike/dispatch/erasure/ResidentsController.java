@@ -13,17 +13,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ResidentsController implements ResidentsApi {
 
-    private final PersonalData personalData;
+    private final ResidentExport export;
     private final CurrentCaller currentCaller;
 
-    ResidentsController(PersonalData personalData, CurrentCaller currentCaller) {
-        this.personalData = personalData;
+    ResidentsController(ResidentExport export, CurrentCaller currentCaller) {
+        this.export = export;
         this.currentCaller = currentCaller;
     }
 
     @Override
     public ResponseEntity<Map<String, Object>> getResidentRecord(UUID residentId) {
         currentCaller.get().require(Role.SERVICE);
-        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(personalData.record(residentId));
+        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(export.record(residentId));
     }
 }

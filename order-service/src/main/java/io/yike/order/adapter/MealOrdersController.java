@@ -1,65 +1,36 @@
 package io.yike.order.adapter;
 
 import io.yike.contracts.order.api.MealOrdersApi;
-import io.yike.contracts.order.model.StandingOrderRefusalJson;
 import io.yike.contracts.order.model.StandingOrdersPlacedJson;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
-import io.yike.order.ordering.PlacingRefusal;
-import io.yike.order.ordering.PlacingResult;
-import io.yike.order.programmes.Members;
-import io.yike.order.programmes.domain.Member;
-import io.yike.order.regulars.Regulars;
-import io.yike.order.regulars.StandingOrders;
-import io.yike.order.regulars.wire.StandingOrderForms;
 import io.yike.order.rounds.Rounds;
-import io.yike.order.rounds.domain.Round;
 import io.yike.order.wire.ChainStores;
-import io.yike.order.wire.Wire;
-import io.yike.payments.Money;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Places the orders of a canteen's regulars in the same way as any entered order.
 @RestController
 class MealOrdersController implements MealOrdersApi {
 
+    private final PlaceStandingOrders placeStandingOrders;
     private final Rounds rounds;
-    private final StandingOrders standingOrders;
-    private final Regulars regulars;
-    private final Members members;
-    private final PrepareOrder prepareOrder;
     private final ChainStores chainStores;
     private final CurrentCaller currentCaller;
-    private final TransactionTemplate transaction;
 
     MealOrdersController(
+            PlaceStandingOrders placeStandingOrders,
             Rounds rounds,
-            StandingOrders standingOrders,
-            Regulars regulars,
-            Members members,
-            PrepareOrder prepareOrder,
             ChainStores chainStores,
-            CurrentCaller currentCaller,
-            TransactionTemplate transaction) {
+            CurrentCaller currentCaller) {
+        this.placeStandingOrders = placeStandingOrders;
         this.rounds = rounds;
-        this.standingOrders = standingOrders;
-        this.regulars = regulars;
-        this.members = members;
-        this.prepareOrder = prepareOrder;
         this.chainStores = chainStores;
         this.currentCaller = currentCaller;
-        this.transaction = transaction;
     }
 
     @Override
@@ -70,57 +41,6 @@ class MealOrdersController implements MealOrdersApi {
                 .map(round -> round.terms().storeId())
                 .filter(id -> caller.is(Role.STORE, id))
                 .orElseThrow(() -> new ProblemException(Problem.notFound()));
-        if (resume != null) {
-            regulars.resume(resume, roundId);
-        }
-        List<Round> meals = regulars.mealsOf(storeId);
-        int placed = 0;
-        List<StandingOrderRefusalJson> refusals = new ArrayList<>();
-        // The longest-standing regulars come first if the portions run out.
-        for (Regulars.Booking booking : regulars.bookings(
-                standingOrders.list(storeId, null, Integer.MAX_VALUE).reversed(), meals)) {
-            if (booking.orderId() == null && booking.meal().id().equals(roundId)) {
-                try {
-                    placed += place(caller, booking, meals) ? 1 : 0;
-                } catch (ProblemException refusal) {
-                    if (refusal.problem().status() == HttpStatus.SERVICE_UNAVAILABLE.value()) {
-                        throw refusal;
-                    }
-                    refusals.add(new StandingOrderRefusalJson(
-                            booking.standing().id(),
-                            booking.standing().terms().name(),
-                            refusal.problem().code()));
-                }
-            }
-        }
-        return ResponseEntity.ok(new StandingOrdersPlacedJson(placed, refusals));
-    }
-
-    /// Returns false if another request was first.
-    private boolean place(Caller caller, Regulars.Booking booking, List<Round> meals) {
-        UUID memberId = booking.standing().memberId();
-        Member member =
-                memberId == null ? null : members.findAll(List.of(memberId)).get(memberId);
-        if (memberId != null && (member == null || !member.isCurrent())) {
-            throw Wire.refused("member_removed", "The office has removed the member", null);
-        }
-        Supplier<PlacingResult> placing = prepareOrder.prepare(
-                caller,
-                StandingOrderForms.order(
-                        booking.standing().terms(), booking.meal().id(), member == null ? null : member.card()),
-                List.of(regulars.option(
-                        booking, meals, member != null && member.details().subsidy() > 0)));
-        try {
-            transaction.executeWithoutResult(_ -> {
-                switch (placing.get()) {
-                    case PlacingResult.Placed _ -> {}
-                    case PlacingResult.CostsMore(Money total) -> throw OrderForms.totalTooHigh(total);
-                    case PlacingRefusal refusal -> throw refusal.problem();
-                }
-            });
-            return true;
-        } catch (Regulars.Outdated _) {
-            return false;
-        }
+        return ResponseEntity.ok(placeStandingOrders.place(caller, storeId, roundId, resume));
     }
 }

@@ -50,25 +50,19 @@ import io.yike.payments.Money;
 import java.net.URI;
 import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class OrderController implements OrdersApi {
 
-    private static final int MAX_READ_RETRIES = 5;
-
+    private final Snapshots snapshots;
     private final Admission admission;
     private final CancelOrder cancelOrder;
     private final Orders orders;
@@ -79,10 +73,10 @@ class OrderController implements OrdersApi {
     private final Idempotency idempotency;
     private final CurrentCaller currentCaller;
     private final ChainStores chainStores;
-    private final TransactionTemplate snapshot;
     private final PrepareOrder prepareOrder;
 
     OrderController(
+            Snapshots snapshots,
             Admission admission,
             CancelOrder cancelOrder,
             Orders orders,
@@ -92,9 +86,9 @@ class OrderController implements OrdersApi {
             Mandates mandates,
             Idempotency idempotency,
             CurrentCaller currentCaller,
-            PlatformTransactionManager transactions,
             ChainStores chainStores,
             PrepareOrder prepareOrder) {
+        this.snapshots = snapshots;
         this.admission = admission;
         this.cancelOrder = cancelOrder;
         this.orders = orders;
@@ -105,8 +99,7 @@ class OrderController implements OrdersApi {
         this.idempotency = idempotency;
         this.currentCaller = currentCaller;
         this.chainStores = chainStores;
-        this.snapshot = new TransactionTemplate(transactions);
-        snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+
         this.prepareOrder = prepareOrder;
     }
 
@@ -135,28 +128,13 @@ class OrderController implements OrdersApi {
     public ResponseEntity<OrderJson> getOrder(UUID orderId) {
         if (currentCaller.get().has(Role.SERVICE)) {
             return ResponseEntity.ok(
-                    inSnapshot(() -> views.view(access.getAny(orderId), OrderVisibility.Visibility.AS_STORE)));
+                    snapshots.read(() -> views.view(access.getAny(orderId), OrderVisibility.Visibility.AS_STORE)));
         }
         Caller caller = access.withMandate(orderId, requireReader());
-        return ResponseEntity.ok(inSnapshot(() -> {
+        return ResponseEntity.ok(snapshots.read(() -> {
             var order = access.get(orderId, caller);
             return views.view(order, OrderAccess.of(order, caller));
         }));
-    }
-
-    /// Reads an order and its payment from one snapshot, because they are in two tables. A read by an
-    /// operator or agent is audit-logged in the same transaction. That write fails if the order changes
-    /// concurrently, and the read is then retried.
-    private <T> T inSnapshot(Supplier<T> reading) {
-        for (int left = MAX_READ_RETRIES; ; left--) {
-            try {
-                return Objects.requireNonNull(snapshot.execute(_ -> reading.get()));
-            } catch (ConcurrencyFailureException conflict) {
-                if (left == 0) {
-                    throw conflict;
-                }
-            }
-        }
     }
 
     @Override
@@ -210,7 +188,7 @@ class OrderController implements OrdersApi {
 
     private ResponseEntity<OrderPageJson> page(
             int limit, IntFunction<List<Order>> query, Caller caller, boolean withContacts) {
-        return ResponseEntity.ok(inSnapshot(() -> {
+        return ResponseEntity.ok(snapshots.read(() -> {
             var page = Page.of(limit, query, order -> new Cursor(order.placedAt(), order.id()));
             return new OrderPageJson(views.views(page.items(), order -> OrderAccess.of(order, caller), withContacts))
                     .nextCursor(page.nextCursor());

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /// Opens, closes, postpones and cancels rounds, in the caller's transaction.
 ///
@@ -74,6 +75,7 @@ public class ChangeRound {
     ///
     /// @param closesAt null to keep the closing time
     /// @return why the round is unchanged; null if it has these times now
+    @Transactional
     public @Nullable PostponeRefusal postpone(UUID id, @Nullable Instant closesAt, Window window, Instant now) {
         Round round = rounds.lock(id);
         Instant nextClose = closesAt == null ? round.terms().closesAt() : closesAt;
@@ -92,6 +94,7 @@ public class ChangeRound {
     }
 
     /// Cancels the round. Returns it unchanged if it has already failed or its window has ended.
+    @Transactional
     public Round cancel(UUID id, Instant now) {
         Round round = rounds.lock(id);
         if (round.isOver(now)) {
@@ -104,6 +107,7 @@ public class ChangeRound {
     /// Changes a meal's menu and portions. The round's lock keeps an order from passing the new limits.
     ///
     /// @throws ProblemException 409 if the meal is over, or more portions are ordered; 422 for a group buy
+    @Transactional
     public void editMeal(UUID id, UnaryOperator<Meal> edit, Instant now) {
         Round round = rounds.lock(id);
         Meal next = edit.apply(Optional.ofNullable(round.terms().meal()).orElseThrow(() -> notAMeal(null)));

@@ -16,52 +16,42 @@ import io.yike.kit.wire.WireValues;
 import io.yike.messages.PushSubscription;
 import io.yike.webhook.notifications.domain.App;
 import io.yike.webhook.notifications.domain.Channel;
-import io.yike.webhook.publishing.EventLog;
-import io.yike.webhook.publishing.PartyAccess;
-import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.subscribing.domain.EndpointUrl;
 import java.net.URI;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class NotificationsController implements NotificationsApi {
 
+    private final ChangeSubscriber changeSubscriber;
     private final Preferences preferences;
     private final PushSubscriptions subscriptions;
     private final Senders senders;
-    private final EventLog events;
     private final EndpointUrl.Rules urlRules;
-    private final TransactionTemplate transaction;
     private final CurrentCaller currentCaller;
     private final Clock clock;
 
     NotificationsController(
+            ChangeSubscriber changeSubscriber,
             Preferences preferences,
             PushSubscriptions subscriptions,
             Senders senders,
-            EventLog events,
             EndpointUrl.Rules urlRules,
-            TransactionTemplate transaction,
             CurrentCaller currentCaller,
             Clock clock) {
+        this.changeSubscriber = changeSubscriber;
         this.preferences = preferences;
         this.subscriptions = subscriptions;
         this.senders = senders;
-        this.events = events;
         this.urlRules = urlRules;
-        this.transaction = transaction;
         this.currentCaller = currentCaller;
         this.clock = clock;
     }
@@ -79,7 +69,7 @@ class NotificationsController implements NotificationsApi {
         Set<Channel> disabled = edit.getDisabled().stream()
                 .map(channel -> WireValues.constant(Channel.class, channel.getValue()))
                 .collect(Collectors.toSet());
-        return unlessErased(reader(), subscriber -> {
+        return changeSubscriber.unlessErased(reader(), subscriber -> {
             preferences.save(subscriber, disabled);
             if (edit.getAnnouncementsOff() != null) {
                 preferences.setAnnouncementsOff(subscriber, edit.getAnnouncementsOff());
@@ -100,7 +90,7 @@ class NotificationsController implements NotificationsApi {
             throw invalid("p256dh", "keys_invalid");
         }
         App app = WireValues.constant(App.class, request.getApp().getValue());
-        UUID id = unlessErased(
+        UUID id = changeSubscriber.unlessErased(
                 user,
                 subscriber ->
                         subscriptions.save(subscriber, app, subscription, request.getLanguage(), clock.instant()));
@@ -131,21 +121,6 @@ class NotificationsController implements NotificationsApi {
         Caller caller = currentCaller.get();
         caller.require(Role.RESIDENT, Role.STORE, Role.COURIER, Role.KEEPER);
         return caller;
-    }
-
-    /// Applies the change in a transaction, or fails with 403 if the resident was erased. An erased resident's
-    /// token stays valid for some minutes, and must not store new data.
-    private <T> T unlessErased(Caller user, Function<Subscriber, T> change) {
-        Optional<Party> resident = PartyAccess.ownParties(user).stream()
-                .filter(party -> party.kind().equals(App.RESIDENT.partyKind()))
-                .findAny();
-        return Objects.requireNonNull(transaction.execute(_ -> {
-            if (resident.filter(events::isErased).isPresent()) {
-                throw new ProblemException(Problem.forbidden());
-            }
-            return change.apply(
-                    new Subscriber(user.subject(), resident.map(Party::toString).orElse(null)));
-        }));
     }
 
     private URI endpoint(String url) {

@@ -1,5 +1,6 @@
 package io.yike.booking.borrowers.adapter;
 
+import io.yike.booking.borrowers.EditBorrower;
 import io.yike.booking.borrowers.EraseBorrower;
 import io.yike.booking.facilities.Borrowers;
 import io.yike.booking.facilities.Closures.BookingsAffected;
@@ -25,34 +26,33 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class BorrowersController implements BorrowersApi {
 
+    private final EditBorrower editBorrower;
     private final Borrowers borrowers;
     private final Facilities facilities;
     private final EraseBorrower eraseBorrower;
     private final BorrowerWire wire;
     private final Idempotency idempotency;
-    private final TransactionTemplate transactions;
     private final CurrentCaller currentCaller;
 
     BorrowersController(
+            EditBorrower editBorrower,
             Borrowers borrowers,
             Facilities facilities,
             EraseBorrower eraseBorrower,
             BorrowerWire wire,
             Idempotency idempotency,
-            TransactionTemplate transactions,
             CurrentCaller currentCaller) {
+        this.editBorrower = editBorrower;
         this.borrowers = borrowers;
         this.facilities = facilities;
         this.eraseBorrower = eraseBorrower;
         this.wire = wire;
         this.idempotency = idempotency;
-        this.transactions = transactions;
         this.currentCaller = currentCaller;
     }
 
@@ -87,16 +87,12 @@ class BorrowersController implements BorrowersApi {
     @Override
     public ResponseEntity<BorrowerJson> editBorrower(UUID facilityId, UUID residentId, BorrowerDetailsJson request) {
         requireStaff(facilityId);
-        return ResponseEntity.ok(Objects.requireNonNull(transactions.execute(_ -> {
-            Borrower borrower = borrowers.findLocked(facilityId, residentId).orElseThrow(Refusals::notFound);
-            Borrower.Details details = wire.details(OmittedFields.keep(request, wire.wire(borrower)));
-            if (borrower.isLinked()
-                    && details.phone() != null
-                    && !details.phone().equals(borrower.details().phone())) {
-                throw linked();
-            }
-            return wire.wire(BorrowerWire.saved(() -> borrowers.edit(borrower, details)));
-        })));
+        return switch (BorrowerWire.saved(() -> editBorrower.edit(
+                facilityId, residentId, borrower -> wire.details(OmittedFields.keep(request, wire.wire(borrower)))))) {
+            case EditBorrower.EditResult.Edited(Borrower borrower) -> ResponseEntity.ok(wire.wire(borrower));
+            case EditBorrower.EditResult.Unknown _ -> throw Refusals.notFound();
+            case EditBorrower.EditResult.PhoneIsLinked _ -> throw linked();
+        };
     }
 
     @Override

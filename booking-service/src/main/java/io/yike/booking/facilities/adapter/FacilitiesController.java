@@ -48,7 +48,6 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -60,7 +59,6 @@ class FacilitiesController implements FacilitiesApi {
     private final ManageFacilities manageFacilities;
     private final ManageResources manageResources;
     private final LockOwners lockOwners;
-    private final TransactionTemplate transaction;
     private final ResourcePhotos photos;
     private final BookingSettings settings;
     private final Idempotency idempotency;
@@ -74,7 +72,6 @@ class FacilitiesController implements FacilitiesApi {
             ManageFacilities manageFacilities,
             ManageResources manageResources,
             LockOwners lockOwners,
-            TransactionTemplate transaction,
             ResourcePhotos photos,
             BookingSettings settings,
             Idempotency idempotency,
@@ -86,7 +83,6 @@ class FacilitiesController implements FacilitiesApi {
         this.manageFacilities = manageFacilities;
         this.manageResources = manageResources;
         this.lockOwners = lockOwners;
-        this.transaction = transaction;
         this.photos = photos;
         this.settings = settings;
         this.idempotency = idempotency;
@@ -256,12 +252,13 @@ class FacilitiesController implements FacilitiesApi {
         UUID parentId = FacilityWire.parentId(edit, previous);
         Resource edited = withLock(
                 profile.lockId(),
-                () -> saved(() -> Objects.requireNonNull(transaction.execute(_ -> {
-                    manageResources.checkNewParent(previous, parentId).ifPresent(why -> {
-                        throw problem(why);
-                    });
-                    return manageResources.edit(previous, parentId, profile, retired, agreed(edit.getCancelsAtMost()));
-                }))));
+                () -> saved(() -> manageResources.moveAndEdit(
+                        previous,
+                        parentId,
+                        profile,
+                        retired,
+                        agreed(edit.getCancelsAtMost()),
+                        FacilitiesController::problem)));
         return withETag(edited);
     }
 

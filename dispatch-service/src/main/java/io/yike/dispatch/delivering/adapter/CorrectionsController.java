@@ -4,6 +4,7 @@ import io.yike.contracts.dispatch.api.CorrectionsApi;
 import io.yike.contracts.dispatch.model.DeliveryJson;
 import io.yike.contracts.dispatch.model.PaymentCorrectionJson;
 import io.yike.contracts.dispatch.model.StepUndoJson;
+import io.yike.dispatch.delivering.ActOnDelivery;
 import io.yike.dispatch.delivering.ChangeDelivery;
 import io.yike.dispatch.delivering.Codes;
 import io.yike.dispatch.delivering.Deliveries;
@@ -21,14 +22,12 @@ import io.yike.kit.wire.WireValues;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Lets a carrier, a store or an operator put a delivery right that did not go to plan.
@@ -37,31 +36,31 @@ class CorrectionsController implements CorrectionsApi {
 
     private static final String OPERATOR = "operator";
 
+    private final ActOnDelivery actOnDelivery;
     private final DeliveryAccess access;
     private final Deliveries deliveries;
     private final ChangeDelivery changeDelivery;
     private final SendBagAgain sendBagAgain;
     private final DeliveryViews views;
     private final Codes codes;
-    private final TransactionTemplate transactions;
     private final Clock clock;
 
     CorrectionsController(
+            ActOnDelivery actOnDelivery,
             DeliveryAccess access,
             Deliveries deliveries,
             ChangeDelivery changeDelivery,
             SendBagAgain sendBagAgain,
             DeliveryViews views,
             Codes codes,
-            TransactionTemplate transactions,
             Clock clock) {
+        this.actOnDelivery = actOnDelivery;
         this.access = access;
         this.deliveries = deliveries;
         this.changeDelivery = changeDelivery;
         this.sendBagAgain = sendBagAgain;
         this.views = views;
         this.codes = codes;
-        this.transactions = transactions;
         this.clock = clock;
     }
 
@@ -123,14 +122,6 @@ class CorrectionsController implements CorrectionsApi {
     }
 
     private ResponseEntity<DeliveryJson> respond(Supplier<Delivery> lock, Function<Delivery, Decision> change) {
-        Delivery after = Objects.requireNonNull(transactions.execute(_ -> {
-            Delivery locked = lock.get();
-            return switch (change.apply(locked)) {
-                case Decision.Changed changed -> changed.delivery();
-                case Decision.Ignored _ -> locked;
-                case Decision.NotPossible refused -> throw Refusals.problem(refused.refusal(), "deliveryId");
-            };
-        }));
-        return ResponseEntity.ok(views.of(after));
+        return ResponseEntity.ok(views.of(Refusals.resultOf(actOnDelivery.changeOrRollBack(lock, change))));
     }
 }

@@ -17,8 +17,7 @@ import io.yike.contracts.dispatch.model.PickUpJson;
 import io.yike.contracts.dispatch.model.RecipientDetailsJson;
 import io.yike.contracts.dispatch.model.WithdrawalJson;
 import io.yike.dispatch.DispatchSettings;
-import io.yike.dispatch.couriers.Couriers;
-import io.yike.dispatch.delivering.ChangeDelivery;
+import io.yike.dispatch.delivering.ActOnDelivery;
 import io.yike.dispatch.delivering.Codes;
 import io.yike.dispatch.delivering.Deliveries;
 import io.yike.dispatch.delivering.Deliveries.Filter;
@@ -53,15 +52,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -69,12 +65,11 @@ class DeliveriesController implements DeliveriesApi {
 
     private static final Duration RETRY = Duration.ofSeconds(10);
 
+    private final ActOnDelivery actOnDelivery;
     private final StoreDeliveries storeDeliveries;
     private final Deliveries deliveries;
     private final DeliveryAccess access;
     private final DeliveryViews views;
-    private final ChangeDelivery changeDelivery;
-    private final Couriers couriers;
     private final DeliveryPhotos photos;
     private final Codes codes;
     private final Recipients recipients;
@@ -82,16 +77,14 @@ class DeliveriesController implements DeliveriesApi {
     private final DoorGeofence geofence;
     private final DeliveryIncidents incidents;
     private final DispatchSettings settings;
-    private final TransactionTemplate transactions;
     private final Clock clock;
 
     DeliveriesController(
+            ActOnDelivery actOnDelivery,
             StoreDeliveries storeDeliveries,
             Deliveries deliveries,
             DeliveryAccess access,
             DeliveryViews views,
-            ChangeDelivery changeDelivery,
-            Couriers couriers,
             DeliveryPhotos photos,
             Codes codes,
             Recipients recipients,
@@ -99,14 +92,12 @@ class DeliveriesController implements DeliveriesApi {
             DoorGeofence geofence,
             DeliveryIncidents incidents,
             DispatchSettings settings,
-            TransactionTemplate transactions,
             Clock clock) {
+        this.actOnDelivery = actOnDelivery;
         this.storeDeliveries = storeDeliveries;
         this.deliveries = deliveries;
         this.access = access;
         this.views = views;
-        this.changeDelivery = changeDelivery;
-        this.couriers = couriers;
         this.photos = photos;
         this.codes = codes;
         this.recipients = recipients;
@@ -114,7 +105,6 @@ class DeliveriesController implements DeliveriesApi {
         this.geofence = geofence;
         this.incidents = incidents;
         this.settings = settings;
-        this.transactions = transactions;
         this.clock = clock;
     }
 
@@ -208,11 +198,7 @@ class DeliveriesController implements DeliveriesApi {
     /// waiting for booking-service's event.
     private DeliveryCellJson recordCellOpened(Delivery unlockedDelivery, LockerCell cell) {
         Instant now = clock.instant();
-        transactions.executeWithoutResult(_ -> changeDelivery.change(
-                unlockedDelivery.id(),
-                access.actor(unlockedDelivery),
-                now,
-                delivery -> delivery.atTheDoor().cellOpened(cell.holdId(), now)));
+        actOnDelivery.recordCellOpened(unlockedDelivery, cell, now);
         Instant before = cell.openedAt();
         return DeliveryWire.cell(cell, unlockedDelivery.order())
                 .openedAt(WireValues.time(before == null ? now : before));
@@ -367,8 +353,6 @@ class DeliveriesController implements DeliveriesApi {
                         .returned(request.getBagCode(), !access.isStoreOrOperator(delivery), reportedTime.at()));
     }
 
-    private record Step(Delivery before, Decision decision) {}
-
     private ResponseEntity<DeliveryJson> step(
             UUID deliveryId,
             String codeField,
@@ -377,24 +361,18 @@ class DeliveriesController implements DeliveriesApi {
         return step(() -> access.lockWithCourierAccess(deliveryId), codeField, happenedAt, command);
     }
 
-    /// Applies the caller's action to the delivery. A refusal also commits, because it may have counted a wrong code.
     private ResponseEntity<DeliveryJson> step(
             Supplier<Delivery> lock,
             String codeField,
             @Nullable OffsetDateTime happenedAt,
             BiFunction<Delivery, ReportedTime, Decision> command) {
         Instant now = clock.instant();
-        Step step = Objects.requireNonNull(transactions.execute(_ -> {
-            var locked = lock.get();
-            ReportedTime reported = ReportedTime.of(WireValues.instantOrNull("happenedAt", happenedAt), now)
-                    .orElseThrow(() -> Refusals.problem(DeliveryRefusal.HAPPENED_AT_INVALID, codeField));
-            Decision decision = applyAtReportedTime(locked, reported, command);
-            locked.state()
-                    .findActiveAssignment()
-                    .filter(_ -> access.isCarrier(locked))
-                    .ifPresent(assignment -> couriers.recordContact(assignment.courierId(), now));
-            return new Step(locked, decision);
-        }));
+        ActOnDelivery.Step step = actOnDelivery.takeStep(
+                lock,
+                () -> ReportedTime.of(WireValues.instantOrNull("happenedAt", happenedAt), now)
+                        .orElseThrow(() -> Refusals.problem(DeliveryRefusal.HAPPENED_AT_INVALID, codeField)),
+                command,
+                now);
         return switch (step.decision()) {
             case Decision.Changed changed -> ResponseEntity.ok(views.of(changed.delivery()));
             case Decision.Ignored _ -> ResponseEntity.ok(views.of(step.before()));
@@ -403,19 +381,5 @@ class DeliveriesController implements DeliveriesApi {
                 throw from == null ? Refusals.problem(refused.refusal(), codeField) : Refusals.tooEarly(from, now);
             }
         };
-    }
-
-    /// Rejects a change that is reported for a time before the delivery's last step. A repeated action is ignored
-    /// whatever its time.
-    private Decision applyAtReportedTime(
-            Delivery locked, ReportedTime reported, BiFunction<Delivery, ReportedTime, Decision> command) {
-        Optional<ReportedTime> inOrder = reported.after(locked.state().at());
-        ReportedTime reportedTime = inOrder.orElse(reported);
-        return changeDelivery.change(locked, access.actor(locked), reportedTime.at(), delivery -> {
-            Decision decision = command.apply(delivery, reportedTime);
-            return inOrder.isEmpty() && decision instanceof Decision.Changed
-                    ? new Decision.NotPossible(delivery, DeliveryRefusal.HAPPENED_AT_INVALID)
-                    : decision;
-        });
     }
 }

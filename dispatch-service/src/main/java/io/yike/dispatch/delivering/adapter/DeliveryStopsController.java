@@ -14,10 +14,8 @@ import io.yike.dispatch.delivering.wire.DeliveryWire;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
-import java.util.Objects;
 import java.util.UUID;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Lets order-service stop a delivery before it ends the order.
@@ -26,12 +24,10 @@ class DeliveryStopsController implements DeliveryStopsApi {
 
     private final StopDelivery stopDelivery;
     private final CurrentCaller currentCaller;
-    private final TransactionTemplate transactions;
 
-    DeliveryStopsController(StopDelivery stopDelivery, CurrentCaller currentCaller, TransactionTemplate transactions) {
+    DeliveryStopsController(StopDelivery stopDelivery, CurrentCaller currentCaller) {
         this.stopDelivery = stopDelivery;
         this.currentCaller = currentCaller;
-        this.transactions = transactions;
     }
 
     @Override
@@ -41,10 +37,10 @@ class DeliveryStopsController implements DeliveryStopsApi {
                 WireValues.constant(CancelReason.class, request.getReason().getValue());
         FaultJson requestedFault = request.getRecallFault();
         Fault fault = requestedFault == null ? null : WireValues.constant(Fault.class, requestedFault.getValue());
-        return ResponseEntity.ok(Objects.requireNonNull(transactions.execute(_ -> stopDelivery
+        return ResponseEntity.ok(stopDelivery
                 .stop(orderId, reason, fault)
                 .map(DeliveryStopsController::view)
-                .orElseGet(() -> new DeliveryStopJson(OutcomeEnum.STOPPED)))));
+                .orElseGet(() -> new DeliveryStopJson(OutcomeEnum.STOPPED)));
     }
 
     private static DeliveryStopJson view(Delivery delivery) {

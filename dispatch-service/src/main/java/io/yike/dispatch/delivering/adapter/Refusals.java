@@ -1,5 +1,8 @@
 package io.yike.dispatch.delivering.adapter;
 
+import io.yike.dispatch.delivering.ActOnDelivery;
+import io.yike.dispatch.delivering.domain.Decision;
+import io.yike.dispatch.delivering.domain.Delivery;
 import io.yike.dispatch.delivering.domain.DeliveryRefusal;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
@@ -12,6 +15,15 @@ import java.time.Instant;
 final class Refusals {
 
     private Refusals() {}
+
+    /// Returns the delivery after a change that was not refused.
+    static Delivery resultOf(ActOnDelivery.Step step) {
+        return switch (step.decision()) {
+            case Decision.Changed changed -> changed.delivery();
+            case Decision.Ignored _ -> step.before();
+            case Decision.NotPossible refused -> throw problem(refused.refusal(), "deliveryId");
+        };
+    }
 
     /// Returns the HTTP problem for a refused command.
     ///

@@ -25,6 +25,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.service.annotation.HttpExchange;
 
 /// The architecture rules of every service. Its `ArchitectureTest` is one line:
@@ -83,6 +84,14 @@ public final class ServiceArchitecture {
     @ArchTest
     static final ArchRule adaptersAreNotPublic =
             classes().that().resideInAPackage(ADAPTERS).should().notBePublic().allowEmptyShould(true);
+
+    @ArchTest
+    static final ArchRule controllersOpenNoTransaction = noClasses()
+            .that()
+            .areAnnotatedWith(RestController.class)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.springframework.transaction..");
 
     /// Keeps generated API types out of use cases. Generated event records are exempt, because use cases publish
     /// and consume events.

@@ -14,8 +14,6 @@ import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
-import io.yike.kit.problem.Problem;
-import io.yike.kit.problem.ProblemException;
 import io.yike.kit.security.Caller;
 import io.yike.kit.security.Party;
 import io.yike.kit.security.Role;
@@ -23,6 +21,7 @@ import io.yike.kit.wire.WireValues;
 import io.yike.order.OrderSettings;
 import io.yike.order.coupons.CampaignReports;
 import io.yike.order.coupons.Campaigns;
+import io.yike.order.coupons.EditCampaign;
 import io.yike.order.coupons.domain.Campaign;
 import io.yike.order.parties.KnownParties;
 import io.yike.order.wire.Wire;
@@ -34,38 +33,37 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class CampaignsController implements CampaignsApi {
 
+    private final EditCampaign editCampaign;
     private final Campaigns campaigns;
     private final CampaignReports reports;
     private final CampaignAccess access;
     private final KnownParties parties;
     private final Idempotency idempotency;
-    private final TransactionTemplate transactions;
     private final OrderSettings settings;
     private final Ids ids;
     private final Clock clock;
 
     CampaignsController(
+            EditCampaign editCampaign,
             Campaigns campaigns,
             CampaignReports reports,
             CampaignAccess access,
             KnownParties parties,
             Idempotency idempotency,
-            TransactionTemplate transactions,
             OrderSettings settings,
             Ids ids,
             Clock clock) {
+        this.editCampaign = editCampaign;
         this.campaigns = campaigns;
         this.reports = reports;
         this.access = access;
         this.parties = parties;
         this.idempotency = idempotency;
-        this.transactions = transactions;
         this.settings = settings;
         this.ids = ids;
         this.clock = clock;
@@ -120,18 +118,7 @@ class CampaignsController implements CampaignsApi {
         FixedFields.requireUnchanged(
                 view(read), "payer", "amount", "minimum", "from", "until", "validDays", "customersOnly", "festivalId");
         parties.requireStores(caller, request.getStoreIds(), read.settings().storeIds());
-        transactions.executeWithoutResult(_ -> {
-            Campaign before = campaigns.lock(campaignId, clock.instant());
-            Campaign.Settings edited = CampaignForms.settings(request, before);
-            // A retried request finds its settings saved.
-            if (edited.equals(before.settings())) {
-                return;
-            }
-            if (!EntityTag.matches(ifMatch, before.version())) {
-                throw new ProblemException(Problem.stale("campaign"));
-            }
-            campaigns.save(campaignId, edited);
-        });
+        editCampaign.edit(campaignId, ifMatch, before -> CampaignForms.settings(request, before));
         return getCampaign(campaignId);
     }
 

@@ -45,14 +45,11 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -65,7 +62,6 @@ class RoundsController implements RoundsApi, RoundBagsApi, MealsApi {
     private final ChainStores chainStores;
     private final CurrentCaller currentCaller;
     private final Idempotency idempotency;
-    private final TransactionTemplate transaction;
     private final Ids ids;
     private final Clock clock;
 
@@ -77,7 +73,6 @@ class RoundsController implements RoundsApi, RoundBagsApi, MealsApi {
             ChainStores chainStores,
             CurrentCaller currentCaller,
             Idempotency idempotency,
-            TransactionTemplate transaction,
             Ids ids,
             Clock clock) {
         this.rounds = rounds;
@@ -87,7 +82,6 @@ class RoundsController implements RoundsApi, RoundBagsApi, MealsApi {
         this.chainStores = chainStores;
         this.currentCaller = currentCaller;
         this.idempotency = idempotency;
-        this.transaction = transaction;
         this.ids = ids;
         this.clock = clock;
     }
@@ -98,26 +92,22 @@ class RoundsController implements RoundsApi, RoundBagsApi, MealsApi {
             throw RoundForms.storeUnknown();
         }
         UUID id = ids.next();
-        Supplier<RoundTerms> terms = terms(id, request);
+        RoundTerms terms;
+        try {
+            terms = forms.terms(id, request, clock.instant());
+        } catch (ProblemException | ServiceUnavailable refused) {
+            // A retry gets its original response, even if the request would be refused by now.
+            return idempotency.once("openRound", idempotencyKey, request, RoundJson.class, () -> {
+                throw refused;
+            });
+        }
         return idempotency.once(
                 "openRound",
                 idempotencyKey,
                 request,
                 RoundJson.class,
                 () -> ResponseEntity.created(URI.create("/v1/rounds/" + id))
-                        .body(view(changeRound.open(id, terms.get(), clock.instant()))));
-    }
-
-    /// Makes the remote calls now, but defers a refusal, so that a retry gets its original response.
-    private Supplier<RoundTerms> terms(UUID id, NewRoundJson request) {
-        try {
-            RoundTerms terms = forms.terms(id, request, clock.instant());
-            return () -> terms;
-        } catch (ProblemException | ServiceUnavailable refused) {
-            return () -> {
-                throw refused;
-            };
-        }
+                        .body(view(changeRound.open(id, terms, clock.instant()))));
     }
 
     @Override
@@ -177,12 +167,10 @@ class RoundsController implements RoundsApi, RoundBagsApi, MealsApi {
                 "ordersPerResident");
         OffsetDateTime requestedClose = request.getClosesAt();
         Instant closesAt = requestedClose == null ? null : RoundForms.toStoredPrecision(requestedClose);
-        transaction.executeWithoutResult(_ -> {
-            PostponeRefusal refusal = changeRound.postpone(roundId, closesAt, window, clock.instant());
-            if (refusal != null) {
-                throw RoundForms.refused(refusal);
-            }
-        });
+        PostponeRefusal refusal = changeRound.postpone(roundId, closesAt, window, clock.instant());
+        if (refusal != null) {
+            throw RoundForms.refused(refusal);
+        }
         return getRound(roundId);
     }
 
@@ -192,19 +180,19 @@ class RoundsController implements RoundsApi, RoundBagsApi, MealsApi {
                 .map(RoundTerms.Item::sku)
                 .toList();
         Map<String, Integer> portions = RoundForms.portions(request.getPortions(), skus);
-        transaction.executeWithoutResult(_ -> changeRound.editMeal(
+        changeRound.editMeal(
                 roundId,
                 meal -> new Meal(
                         OmittedFields.omits("menu") ? meal.menu() : Stripped.optional(request.getMenu()),
                         OmittedFields.omits("portions") ? meal.portions() : portions),
-                clock.instant()));
+                clock.instant());
         return getRound(roundId);
     }
 
     @Override
     public ResponseEntity<RoundJson> cancelRound(UUID roundId) {
         UUID id = accessibleRound(roundId).id();
-        Round round = Objects.requireNonNull(transaction.execute(_ -> changeRound.cancel(id, clock.instant())));
+        Round round = changeRound.cancel(id, clock.instant());
         if (!round.state().hasFailed()) {
             throw new ProblemException(Problem.conflict("round_over", "The window of the round has ended"));
         }

@@ -5,12 +5,14 @@ import io.yike.kit.wire.WireValues;
 import io.yike.store.registering.domain.Licence;
 import io.yike.tables.MoneyUnit;
 import io.yike.tables.ReadOptions;
+import io.yike.tables.lists.ColumnContent;
 import io.yike.tables.lists.Upload;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -70,5 +72,11 @@ public record ImportOptions(
     /// Returns by how many digits the decimal point moves to convert the file's amounts to minor units.
     int digitsToMinor() {
         return priceUnit == MoneyUnit.MAJOR ? currencyDigits() : 0;
+    }
+
+    /// Whether the request leaves the column's meaning to the content.
+    boolean isAuto(ColumnContent column) {
+        List<String> assigned = options().columns();
+        return column.place() >= assigned.size() || assigned.get(column.place()).equals("auto");
     }
 }
