@@ -189,7 +189,8 @@ class OrderController implements OrdersApi {
     private ResponseEntity<OrderPageJson> page(
             int limit, IntFunction<List<Order>> query, Caller caller, boolean withContacts) {
         return ResponseEntity.ok(snapshots.read(() -> {
-            var page = Page.of(limit, query, order -> new Cursor(order.placedAt(), order.id()));
+            var page =
+                    Page.of(limit, query, order -> new Cursor(order.placement().placedAt(), order.id()));
             return new OrderPageJson(views.views(page.items(), order -> OrderAccess.of(order, caller), withContacts))
                     .nextCursor(page.nextCursor());
         }));

@@ -116,7 +116,7 @@ class OrderViews {
                 placed.payment(),
                 RefundTotals.NONE,
                 locker == null ? null : LockerDrop.wanted(order.id(), locker),
-                order.hasTakeBack() ? new TakeBack.State.Wanted() : null);
+                order.placement().hasTakeBack() ? new TakeBack.State.Wanted() : null);
         return view;
     }
 
@@ -144,9 +144,11 @@ class OrderViews {
                 .toList());
         Map<UUID, Contacts> contactsById = ids.isEmpty() ? Map.of() : orderContacts.of(ids);
         Map<UUID, LockerDrop> lockers =
-                fullyVisible.stream().anyMatch(Order::toLocker) ? lockerDrops.list(ids) : Map.of();
+                fullyVisible.stream().anyMatch(order -> order.placement().toLocker())
+                        ? lockerDrops.list(ids)
+                        : Map.of();
         Map<UUID, TakeBack> takeBacksById =
-                fullyVisible.stream().anyMatch(Order::hasTakeBack) ? takeBacks.of(ids) : Map.of();
+                fullyVisible.stream().anyMatch(order -> order.placement().hasTakeBack()) ? takeBacks.of(ids) : Map.of();
         if (withContacts) {
             auditRead(fullyVisible, contactsById, caller);
         }
@@ -206,7 +208,8 @@ class OrderViews {
     private static OrderJson view(Order order) {
         var view = new OrderJson(
                         order.id(),
-                        KindJson.fromValue(WireValues.wireValue(order.kind())),
+                        KindJson.fromValue(
+                                WireValues.wireValue(order.placement().kind())),
                         FulfilmentJson.fromValue(WireValues.wireValue(order.fulfilment())),
                         OrderStateJson.fromValue(
                                 WireValues.wireValue(order.state().status())),
@@ -215,7 +218,7 @@ class OrderViews {
                         Wire.money(order.deliveryFee()),
                         Wire.money(order.total()),
                         UnreachableJson.fromValue(WireValues.wireValue(order.ifUnreachable())),
-                        WireValues.time(order.placedAt()),
+                        WireValues.time(order.placement().placedAt()),
                         WireValues.time(order.updatedAt()))
                 .platformId(order.buyer().platformId())
                 .onlyStoreId(order.agreement().onlyStoreId())
@@ -225,7 +228,7 @@ class OrderViews {
                 .entered(order.isEntered() ? Boolean.TRUE : null)
                 .postponedAt(WireValues.timeOrNull(order.postponedAt()))
                 .ageConfirmed(order.agreement().isAgeConfirmed() ? Boolean.TRUE : null)
-                .reference(order.reference());
+                .reference(order.placement().reference());
         order.state().findStoreId().ifPresent(view::storeId);
         order.state().findReadyAt().map(WireValues::time).ifPresent(view::readyAt);
         order.state().findEndedAt().map(WireValues::time).ifPresent(view::endedAt);
@@ -281,9 +284,9 @@ class OrderViews {
             TakeBack.@Nullable State takeBack) {
         Person recipient = contacts.recipient();
         Person payer = contacts.payer();
-        Coordinate destination = order.destination();
+        Coordinate destination = order.placement().destination();
         view.residentId(order.buyer().residentId())
-                .quoteId(order.quoteId())
+                .quoteId(order.placement().quoteId())
                 .canChangeToPickup(order.pickupChangeRefusal() == null ? Boolean.TRUE : null)
                 .discount(Wire.moneyOrNull(order.discount()))
                 .trackingUrl(trackingLinks.urlFor(order, caller))

@@ -56,8 +56,8 @@ class CouponUses {
                 .param("coupon", coupon.couponId())
                 .param("campaign", coupon.campaignId())
                 .param("store", storeId)
-                .param("atCounter", order.takenAt() != null)
-                .param("at", Row.utc(order.placedAt()))
+                .param("atCounter", order.placement().takenAt() != null)
+                .param("at", Row.utc(order.placement().placedAt()))
                 .param("amount", coupon.amount().amount())
                 .param("goods", goods.amount())
                 .update();

@@ -56,7 +56,7 @@ public class CourierPositions {
 
     /// Simulates the courier's position for a test order, halfway between the store and the destination.
     private static Optional<DeliveryPositionJson> simulatedLocation(Order order, Delivery.Begun delivery) {
-        Coordinate door = order.destination();
+        Coordinate door = order.placement().destination();
         Acceptance acceptance = order.state().findAcceptance().orElse(null);
         if (door == null || acceptance == null) {
             return Optional.empty();

@@ -74,7 +74,7 @@ public class TrackingLinks {
             return OrderAccess.isBuyer(order, caller);
         }
         UUID residentId = order.buyer().residentId();
-        boolean isForResidentAtCounter = order.takenAt() != null && residentId != null;
+        boolean isForResidentAtCounter = order.placement().takenAt() != null && residentId != null;
         return caller.has(Role.OPERATOR)
                 || (residentId != null && caller.is(Role.RESIDENT, residentId))
                 || (!isForResidentAtCounter && OrderAccess.isBuyer(order, caller));

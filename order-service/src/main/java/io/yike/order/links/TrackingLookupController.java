@@ -108,7 +108,7 @@ class TrackingLookupController implements TrackingLinksApi {
                         OrderStateJson.fromValue(
                                 WireValues.wireValue(order.state().status())),
                         FulfilmentJson.fromValue(WireValues.wireValue(order.fulfilment())),
-                        WireValues.time(order.placedAt()))
+                        WireValues.time(order.placement().placedAt()))
                 .readyAt(WireValues.timeOrNull(order.state().findReadyAt().orElse(null)))
                 .endedAt(WireValues.timeOrNull(order.state().findEndedAt().orElse(null)))
                 .test(order.isTest() ? Boolean.TRUE : null);
@@ -189,7 +189,7 @@ class TrackingLookupController implements TrackingLinksApi {
     }
 
     private Optional<LockerCell> findCell(Order order) {
-        Optional<LockerDrop> drop = order.toLocker() ? lockerDrops.find(order.id()) : Optional.empty();
+        Optional<LockerDrop> drop = order.placement().toLocker() ? lockerDrops.find(order.id()) : Optional.empty();
         return drop.map(LockerDrop::state).flatMap(state -> switch (state) {
             case LockerDrop.State.Held(LockerCell cell) -> Optional.of(cell);
             case LockerDrop.State.Stored(LockerCell cell) -> Optional.of(cell);

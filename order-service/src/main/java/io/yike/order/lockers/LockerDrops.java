@@ -114,7 +114,7 @@ public class LockerDrops {
     /// @param until the latest time at which the bag arrives
     public void publishHoldRequest(
             Order order, UUID holdId, UUID facilityId, LockerDrop.Size size, Instant until, Instant at) {
-        Coordinate door = Objects.requireNonNull(order.destination(), "a delivery must have a destination");
+        Coordinate door = Objects.requireNonNull(order.placement().destination(), "a delivery must have a destination");
         outbox.append(new OutgoingEvent(
                 CellHoldRequested.TYPE,
                 holdId.toString(),

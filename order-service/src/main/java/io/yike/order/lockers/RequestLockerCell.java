@@ -44,7 +44,7 @@ public class RequestLockerCell implements OrderListener {
 
     @Override
     public void on(Order order, OrderEvent event) {
-        if (!order.toLocker()) {
+        if (!order.placement().toLocker()) {
             return;
         }
         if (event instanceof OrderEvent.Accepted) {

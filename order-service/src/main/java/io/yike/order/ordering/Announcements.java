@@ -111,7 +111,7 @@ final class Announcements {
                 new Payload(
                         OrderUnfulfilled.TYPE,
                         new OrderUnfulfilled(id, unfulfilled.ending().reason(), unfulfilled.at())
-                                .destination(pointOrNull(order.destination()))
+                                .destination(pointOrNull(order.placement().destination()))
                                 .nextStore(order.state()
                                         .findNextStore()
                                         .map(store -> nextStore(order, store))
@@ -206,40 +206,40 @@ final class Announcements {
     private static OrderPlaced placed(Order order, OrderEvent.Placed placed) {
         return new OrderPlaced(
                         order.id(),
-                        as(OrderPlaced.Kind.class, order.kind()),
+                        as(OrderPlaced.Kind.class, order.placement().kind()),
                         as(OrderPlaced.Fulfilment.class, order.fulfilment()),
                         order.lines().stream().map(line -> ordered(order, line)).toList(),
                         as(OrderPlaced.PaymentMethod.class, order.payBy().shown()),
-                        money(order.goodsTotal()),
+                        money(order.placement().goodsTotal()),
                         money(order.deliveryFee()),
                         placed.at())
                 .platformId(order.platformId())
                 .residentId(order.buyer().residentId())
                 .reference(platformsReference(order))
-                .toLocker(order.toLocker() ? Boolean.TRUE : null)
-                .storeId(order.takenAt())
+                .toLocker(order.placement().toLocker() ? Boolean.TRUE : null)
+                .storeId(order.placement().takenAt())
                 .onlyStoreId(order.agreement().onlyStoreId())
                 .chainId(order.agreement().chainId())
                 .roundId(order.agreement().roundId())
                 .programmeId(order.agreement().programmeId())
                 .substituteSkus(ProgrammeOrders.substituteSkus(order))
                 .pricedBy(as(OrderPlaced.PricedBy.class, order.buyer().pricedBy()))
-                .destination(pointOrNull(order.destination()))
+                .destination(pointOrNull(order.placement().destination()))
                 .window(windowOrNull(order.window()))
                 .quotedStoreId(
-                        order.takenAt() == null
+                        order.placement().takenAt() == null
                                 ? order.agreement().quotedTerms().storeId()
                                 : null)
                 .pricedAtStoreId(
-                        order.takenAt() == null
+                        order.placement().takenAt() == null
                                 ? order.agreement().quotedTerms().pricedAtStoreId()
                                 : null)
-                .quoteId(order.quoteId());
+                .quoteId(order.placement().quoteId());
     }
 
     /// Returns the reference if a platform placed the order. A resident's own text stays out of events.
     private static @Nullable String platformsReference(Order order) {
-        return order.buyer().platformId() == null ? null : order.reference();
+        return order.buyer().platformId() == null ? null : order.placement().reference();
     }
 
     private static OrderedLine ordered(Order order, Line line) {
@@ -253,7 +253,7 @@ final class Announcements {
                 .total(moneyOrNull(line.item().forAll()))
                 .weightGrams(line.item().weightGrams())
                 .seenAtStoreId(line.item().seenAtStoreId())
-                .name(order.takenAt() == null ? null : line.item().name())
+                .name(order.placement().takenAt() == null ? null : line.item().name())
                 .unlisted(
                         unlisted == null
                                 ? null
@@ -274,7 +274,7 @@ final class Announcements {
         boolean isCollectedAtDoor = order.payBy().isAtTheDoor() && order.fulfilment() == Fulfilment.DELIVERY;
         return new OrderAccepted(
                         order.id(),
-                        as(OrderAccepted.Kind.class, order.kind()),
+                        as(OrderAccepted.Kind.class, order.placement().kind()),
                         as(OrderAccepted.Fulfilment.class, order.fulfilment()),
                         acceptance.storeId(),
                         point(acceptance.storePoint()),
@@ -292,7 +292,7 @@ final class Announcements {
                 // A programme's office is not named, because dispatch-service gives the platform the buyer's rights.
                 .platformId(order.buyer().platformId())
                 .residentId(order.buyer().residentId())
-                .destination(pointOrNull(order.destination()))
+                .destination(pointOrNull(order.placement().destination()))
                 .deliveryTariff(terms == null ? null : money(terms.deliveryTariff()))
                 .collect(
                         isCollectedAtDoor
@@ -368,7 +368,8 @@ final class Announcements {
         return cell == null
                 ? new OrderRedirected(
                         order.id(),
-                        point(Objects.requireNonNull(order.destination(), "a delivery must have a destination")),
+                        point(Objects.requireNonNull(
+                                order.placement().destination(), "a delivery must have a destination")),
                         redirected.at())
                 : new OrderRedirected(order.id(), point(cell.point()), redirected.at())
                         .holdId(cell.holdId())

@@ -115,14 +115,20 @@ public class ChooseNextStore {
     }
 
     private static Basket basket(Order order, List<BasketLine> lines) {
-        return new Basket(order.kind(), order.fulfilment(), null, lines, order.destination(), order.window());
+        return new Basket(
+                order.placement().kind(),
+                order.fulfilment(),
+                null,
+                lines,
+                order.placement().destination(),
+                order.window());
     }
 
     /// Returns the most that a store could charge for the order's goods.
     private static Money allowedForGoods(Order order) {
         QuotedTerms terms = order.agreement().quotedTerms();
         if (terms.storePriceLimit() == null) {
-            return order.goodsTotal();
+            return order.placement().goodsTotal();
         }
         return order.lines().stream()
                 .map(Line::item)

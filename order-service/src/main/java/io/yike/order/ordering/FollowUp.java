@@ -65,7 +65,7 @@ class FollowUp {
     private void follow(OrderState before, Order order, OrderEvent event) {
         switch (event) {
             case OrderEvent.Authorised authorised -> {
-                if (order.takenAt() == null) {
+                if (order.placement().takenAt() == null) {
                     set(order, OrderDeadline.ROUTING, authorised.routeUntil().plus(waits.routingGrace()));
                 } else {
                     set(order, OrderDeadline.COUNTER_STORE, authorised.at().plus(waits.counterStore()));

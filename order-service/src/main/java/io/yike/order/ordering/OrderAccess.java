@@ -101,7 +101,9 @@ public class OrderAccess implements OrderVisibility {
         boolean placedIt = switch (order.buyer().role()) {
             case PLATFORM -> caller.is(Role.PLATFORM, order.buyer().id());
             case RESIDENT -> caller.is(Role.RESIDENT, order.buyer().id());
-            case STORE -> caller.is(Role.STORE, order.buyer().id()) && !order.wasUnderFormerOwner(order.placedAt());
+            case STORE ->
+                caller.is(Role.STORE, order.buyer().id())
+                        && !order.wasUnderFormerOwner(order.placement().placedAt());
         };
         return placedIt || (residentId != null && caller.is(Role.RESIDENT, residentId));
     }

@@ -62,13 +62,13 @@ class OrderCheckouts {
             return Handover.Done.WITHOUT_GOODS;
         }
         var window = order.window();
-        return new Handover.Expected(window == null ? order.placedAt() : window.end());
+        return new Handover.Expected(window == null ? order.placement().placedAt() : window.end());
     }
 
     /// Returns the order's checkout terms. The description names no goods, because medicines must not appear in a
     /// wallet's history.
     private CheckoutTerms terms(Order order, Money payment) {
-        Instant until = order.placedAt().plus(settings.waits().checkout());
+        Instant until = order.placement().placedAt().plus(settings.waits().checkout());
         NamedStore store = order.agreement().namedStore();
         if (store == null || !store.payee()) {
             return new CheckoutTerms(seller, until, null);

@@ -86,7 +86,8 @@ class OrderMeters {
     private void reached(Order order, OrderEvent event) {
         String step = step(event);
         if (step != null) {
-            timer(step, order.fulfilment()).record(Duration.between(order.placedAt(), event.at()));
+            timer(step, order.fulfilment())
+                    .record(Duration.between(order.placement().placedAt(), event.at()));
         }
     }
 

@@ -11,6 +11,7 @@ import io.yike.order.ordering.domain.IfUnreachable;
 import io.yike.order.ordering.domain.Line;
 import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderState;
+import io.yike.order.ordering.domain.Placement;
 import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.domain.BasketLine;
 import io.yike.order.quoting.domain.Buyer;
@@ -118,26 +119,27 @@ final class OrderRows {
         Kind kind = WireValues.constant(Kind.class, row.text("kind"));
         return new Order(
                 row.uuid("id"),
-                kind,
+                new Placement(
+                        kind,
+                        buyer(row, agreement),
+                        kind == Kind.COUNTER ? row.uuid("taken_at") : null,
+                        Arrays.stream(Rows.read(row.text("lines"), LineRow[].class))
+                                .map(line -> line.toLine(currency))
+                                .toList(),
+                        new Money(row.number("goods_total"), currency),
+                        latitude == null || longitude == null ? null : new Coordinate(latitude, longitude),
+                        WireValues.constant(IfUnreachable.class, row.text("unreachable")),
+                        row.findUuid("quote_id").orElse(null),
+                        row.findText("reference").orElse(null),
+                        row.flag("to_locker"),
+                        row.flag("has_take_back"),
+                        row.instant("placed_at")),
                 WireValues.constant(Fulfilment.class, row.text("fulfilment")),
-                buyer(row, agreement),
-                kind == Kind.COUNTER ? row.uuid("taken_at") : null,
-                Arrays.stream(Rows.read(row.text("lines"), LineRow[].class))
-                        .map(line -> line.toLine(currency))
-                        .toList(),
-                new Money(row.number("goods_total"), currency),
                 new Money(row.number("delivery_fee"), currency),
                 WireValues.constant(PaymentMethod.class, row.text("pay_by")),
-                latitude == null || longitude == null ? null : new Coordinate(latitude, longitude),
                 windowStart == null || windowEnd == null ? null : new Window(windowStart, windowEnd),
-                WireValues.constant(IfUnreachable.class, row.text("unreachable")),
-                row.findUuid("quote_id").orElse(null),
-                row.findText("reference").orElse(null),
                 agreement,
-                row.flag("to_locker"),
-                row.flag("has_take_back"),
                 row.findInstant("store_handed_over_at").orElse(null),
-                row.instant("placed_at"),
                 row.instant("updated_at"),
                 row.number("sequence"),
                 row.findText("delivery").isEmpty()
@@ -223,11 +225,11 @@ final class OrderRows {
 
     /// Returns the values of the columns that are set when the order is placed. Only an amendment changes some.
     static Map<String, @Nullable Object> fixedColumns(Order order) {
-        Coordinate destination = order.destination();
+        Coordinate destination = order.placement().destination();
         Window window = order.window();
         Map<String, @Nullable Object> columns = new HashMap<>();
         columns.put("lines", Rows.json(order.lines().stream().map(LineRow::of).toList()));
-        columns.put("kind", WireValues.wireValue(order.kind()));
+        columns.put("kind", WireValues.wireValue(order.placement().kind()));
         columns.put("fulfilment", WireValues.wireValue(order.fulfilment()));
         UUID platformId = order.platformId();
         columns.put(
@@ -236,19 +238,19 @@ final class OrderRows {
         columns.put("buyerId", platformId == null ? order.buyer().id() : platformId);
         columns.put("residentId", order.buyer().residentId());
         columns.put("takenAt", order.buyingStoreId());
-        columns.put("goodsTotal", order.goodsTotal().amount());
+        columns.put("goodsTotal", order.placement().goodsTotal().amount());
         columns.put("deliveryFee", order.deliveryFee().amount());
-        columns.put("currency", order.goodsTotal().currency());
+        columns.put("currency", order.placement().goodsTotal().currency());
         columns.put("payBy", WireValues.wireValue(order.payBy()));
         columns.put("latitude", destination == null ? null : destination.latitude());
         columns.put("longitude", destination == null ? null : destination.longitude());
         columns.put("windowStart", window == null ? null : Row.utc(window.start()));
         columns.put("windowEnd", window == null ? null : Row.utc(window.end()));
-        columns.put("unreachable", WireValues.wireValue(order.unreachable()));
-        columns.put("quoteId", order.quoteId());
-        columns.put("reference", order.reference());
+        columns.put("unreachable", WireValues.wireValue(order.placement().unreachable()));
+        columns.put("quoteId", order.placement().quoteId());
+        columns.put("reference", order.placement().reference());
         columns.put("agreement", order.agreement().equals(Agreement.EMPTY) ? null : Rows.json(order.agreement()));
-        columns.put("placedAt", Row.utc(order.placedAt()));
+        columns.put("placedAt", Row.utc(order.placement().placedAt()));
         return columns;
     }
 

@@ -13,6 +13,7 @@ import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.ordering.domain.OrderState;
 import io.yike.order.ordering.domain.PickupPlace;
+import io.yike.order.ordering.domain.Placement;
 import io.yike.order.ordering.domain.QuotedTerms;
 import io.yike.order.ordering.domain.SettlementTerms;
 import io.yike.order.payments.BeginPayment;
@@ -264,26 +265,27 @@ public class PlaceOrder {
         Basket basket = draft.basket();
         Order order = new Order(
                 ids.next(),
-                basket.kind(),
+                new Placement(
+                        basket.kind(),
+                        draft.buyer(),
+                        basket.storeId(),
+                        IntStream.range(0, basket.lines().size())
+                                .mapToObj(i -> new Line(i + 1, basket.lines().get(i)))
+                                .toList(),
+                        basket.goodsTotal(),
+                        basket.destination(),
+                        draft.unreachable(),
+                        draft.quoteId(),
+                        draft.reference(),
+                        draft.toLocker(),
+                        draft.hasTakeBack(),
+                        now),
                 basket.fulfilment(),
-                draft.buyer(),
-                basket.storeId(),
-                IntStream.range(0, basket.lines().size())
-                        .mapToObj(i -> new Line(i + 1, basket.lines().get(i)))
-                        .toList(),
-                basket.goodsTotal(),
                 fee,
                 payBy == PaymentMethod.CHECKOUT ? PaymentMethod.PROVIDER : payBy,
-                basket.destination(),
                 basket.window(),
-                draft.unreachable(),
-                draft.quoteId(),
-                draft.reference(),
                 agreement,
-                draft.toLocker(),
-                draft.hasTakeBack(),
                 null,
-                now,
                 now,
                 0,
                 new Delivery.NotBegun(),

@@ -287,7 +287,7 @@ public class PostToLedger {
             return Subsidies.paid(order);
         }
         Money discount = Objects.requireNonNullElse(order.agreement().discount(), zero(order));
-        long ordered = order.goodsTotal().amount();
+        long ordered = order.placement().goodsTotal().amount();
         return ordered == 0
                 ? discount
                 : new Money(Shares.proRata(discount.amount(), order.goods().amount(), ordered), discount.currency());

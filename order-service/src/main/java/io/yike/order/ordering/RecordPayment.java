@@ -64,7 +64,7 @@ class RecordPayment implements PaymentOutcomes<Payment> {
     /// Postpones the order's promised time by the time that the payer took to pay, and returns that delay.
     private Duration postponePromise(UUID orderId, Instant paidAt) {
         Order order = orders.find(orderId).orElseThrow();
-        Duration waited = Duration.between(order.placedAt(), paidAt);
+        Duration waited = Duration.between(order.placement().placedAt(), paidAt);
         orders.replaceAgreement(
                 orderId, order.agreement().with(order.agreement().quotedTerms().later(waited)));
         return waited;

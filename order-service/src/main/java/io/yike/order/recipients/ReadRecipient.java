@@ -41,7 +41,7 @@ class ReadRecipient {
     @Transactional
     public Optional<RecipientDetails> read(UUID orderId, String reader) {
         return orders.find(orderId).filter(this::needsRecipient).flatMap(order -> {
-            Coordinate point = order.destination();
+            Coordinate point = order.placement().destination();
             if (point == null) {
                 return Optional.empty();
             }
@@ -52,7 +52,7 @@ class ReadRecipient {
 
     private boolean needsRecipient(Order order) {
         return isBeingDelivered(order)
-                || (order.hasTakeBack() && arrangeTakeBack.isCrewExpected(order.id(), clock.instant()));
+                || (order.placement().hasTakeBack() && arrangeTakeBack.isCrewExpected(order.id(), clock.instant()));
     }
 
     private static boolean isBeingDelivered(Order order) {

@@ -178,7 +178,7 @@ class ClaimRefund {
             // The store kept its own promise, but the buyer may have agreed to an earlier time.
             // It answers for the time that it gave at its own counter.
             return arrivedAt.isAfter(acceptance.agreedPromiseAt().plus(tolerance))
-                    ? Optional.of(order.takenAt() == null ? Fault.NOBODY : Fault.STORE)
+                    ? Optional.of(order.placement().takenAt() == null ? Fault.NOBODY : Fault.STORE)
                     : Optional.empty();
         }
         return Optional.of(lateParty(order));

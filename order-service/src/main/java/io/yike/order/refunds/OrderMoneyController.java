@@ -184,7 +184,8 @@ class OrderMoneyController implements OrderMoneyApi {
     /// the party that placed it.
     private static Optional<UUID> refundingStore(Order order, Caller caller) {
         return order.payBy() == PaymentMethod.PAID_ALREADY
-                ? Optional.ofNullable(order.takenAt()).filter(id -> OrderAccess.actsAsStore(order, id, caller))
+                ? Optional.ofNullable(order.placement().takenAt())
+                        .filter(id -> OrderAccess.actsAsStore(order, id, caller))
                 : ownStore(order, caller);
     }
 

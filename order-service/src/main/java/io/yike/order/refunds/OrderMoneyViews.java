@@ -234,7 +234,8 @@ class OrderMoneyViews {
         if (asCredit || order.payBy() == PaymentMethod.CREDIT) {
             return ToEnum.CREDIT;
         }
-        boolean inPerson = order.payBy() == PaymentMethod.PAID_ALREADY && order.takenAt() != null;
+        boolean inPerson =
+                order.payBy() == PaymentMethod.PAID_ALREADY && order.placement().takenAt() != null;
         return order.payBy().isAtTheDoor() || inPerson ? ToEnum.CASH : ToEnum.ORIGINAL_PAYMENT;
     }
 

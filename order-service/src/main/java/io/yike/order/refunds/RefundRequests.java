@@ -109,7 +109,10 @@ class RefundRequests {
     /// the first is its default.
     private static Map<Bearer, Actor> ownBearers(Order order, Caller caller) {
         UUID platformId = order.buyer().platformId();
-        UUID storeId = order.state().findAcceptance().map(Acceptance::storeId).orElse(order.takenAt());
+        UUID storeId = order.state()
+                .findAcceptance()
+                .map(Acceptance::storeId)
+                .orElse(order.placement().takenAt());
         Map<Bearer, Actor> own = new LinkedHashMap<>();
         if (platformId != null && caller.is(Role.PLATFORM, platformId)) {
             own.put(Bearer.PLATFORM, Actor.of(order.buyer()));

@@ -194,7 +194,8 @@ final class SandboxSimulator {
 
     /// Returns the simulated store's location, which is close to the destination.
     private Coordinate storeLocation() {
-        Coordinate door = Objects.requireNonNull(order.destination(), "a routed order must have a destination");
+        Coordinate door =
+                Objects.requireNonNull(order.placement().destination(), "a routed order must have a destination");
         double north = door.latitude() > 0 ? door.latitude() - LATITUDE_OFFSET : door.latitude() + LATITUDE_OFFSET;
         return new Coordinate(north, door.longitude());
     }
@@ -269,7 +270,7 @@ final class SandboxSimulator {
             case AT_PICKUP -> step(DeliveryPickedUp.TYPE, begun, new DeliveryPickedUp(delivery, id, now, COURIER));
             case PICKED_UP -> step(DeliveryAtDropoff.TYPE, begun, new DeliveryAtDropoff(delivery, id, now, COURIER));
             case AT_DROPOFF ->
-                scenario == Scenario.RECIPIENT_UNREACHABLE && order.unreachable() == IfUnreachable.RETURN
+                scenario == Scenario.RECIPIENT_UNREACHABLE && order.placement().unreachable() == IfUnreachable.RETURN
                         ? step(
                                 DeliveryReturning.TYPE,
                                 begun,

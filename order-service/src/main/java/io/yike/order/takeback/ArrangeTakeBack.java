@@ -90,12 +90,12 @@ public class ArrangeTakeBack implements OrderListener {
 
     @Override
     public void on(Order order, OrderEvent event) {
-        if (!order.hasTakeBack()) {
+        if (!order.placement().hasTakeBack()) {
             return;
         }
         if (event instanceof OrderEvent.Accepted accepted) {
             UUID residentId = order.buyer().residentId();
-            Coordinate place = order.destination();
+            Coordinate place = order.placement().destination();
             Acceptance acceptance = accepted.acceptance();
             if (residentId != null && place != null) {
                 requestPickup(

@@ -14,8 +14,12 @@ import io.yike.sdk.model.Quote;
 import io.yike.sdk.model.QuoteRequest;
 import io.yike.sdk.model.Store;
 import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +54,30 @@ class ConnectionTest {
                 .extracting(FakePlatform.Request::key)
                 .doesNotContainNull()
                 .containsOnly(platform.requests.get(0).key());
+    }
+
+    @Test
+    void sendsAnyCallThroughTheTransport() throws Exception {
+        List<String> paths = new CopyOnWriteArrayList<>();
+        HttpClient http = HttpClient.newHttpClient();
+        Connection connection = platform.connection()
+                .withRetries(1, Duration.ZERO)
+                .withTransport(request -> {
+                    paths.add(request.uri().getPath() + "?" + request.uri().getQuery());
+                    return http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+                });
+        platform.respondsWith(200, "{}");
+        platform.refuses(429, "rate_limited", "Retry-After", "7");
+
+        assertThat(connection.send(new Call("GET", "/v1/later?limit=1")).body())
+                .asString()
+                .isEqualTo("{}");
+        assertThatThrownBy(() -> connection.send(new Call("GET", "/v1/later?limit=2")))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        problem -> assertThat(problem.response().headers().firstValue("Retry-After"))
+                                .contains("7"));
+        assertThat(paths).containsExactly("/v1/later?limit=1", "/v1/later?limit=2");
     }
 
     @Test

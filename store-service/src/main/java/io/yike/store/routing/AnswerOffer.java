@@ -167,7 +167,7 @@ public class AnswerOffer {
             endWithoutAcceptance(locked, Offer.State.EXPIRED, null, RoutingEvents.offerExpired(offer), now);
             return;
         }
-        if (offer.lastStore() && times.waitsForLastStore()) {
+        if (offer.terms().lastStore() && times.waitsForLastStore()) {
             routings.save(locked.routing(), List.of(), List.of(RoutingEvents.offerReminded(offer)), now);
         }
         deadlines.set(RoutingDeadlines.OFFER, offerId.toString(), times.nextDeadline(offer, now));
@@ -185,7 +185,7 @@ public class AnswerOffer {
         };
         // An order for a window is already sold, so it outlasts a pause if no other store can take it.
         boolean stays = reason == DeclineReason.STORE_TOO_BUSY
-                && locked.offer().lastStore()
+                && locked.offer().terms().lastStore()
                 && locked.routing().order().window() != null;
         if (reason != null && !stays && locked.offer().state() == Offer.State.OPEN) {
             withdrawOpenOffer(locked, reason, now);
@@ -307,7 +307,7 @@ public class AnswerOffer {
     }
 
     private static Set<Integer> reducedLines(Offer offer, List<LineChange> changes) {
-        return offer.lines().stream()
+        return offer.terms().lines().stream()
                 .filter(line -> changes.stream()
                         .anyMatch(change -> change.line() == line.line() && change.quantity() < line.reserved()))
                 .map(OfferedLine::line)
@@ -320,7 +320,7 @@ public class AnswerOffer {
         Offer declined = endWithoutAcceptance(
                 locked, Offer.State.DECLINED, code(reason), RoutingEvents.offerDeclined(offer, reason), now);
         if (reason == DeclineReason.ITEM_SOLD_OUT) {
-            List<OfferedLine> missingOfferLines = offer.lines().stream()
+            List<OfferedLine> missingOfferLines = offer.terms().lines().stream()
                     .filter(line -> missingLines.contains(line.line()))
                     .toList();
             if (missingOfferLines.isEmpty()) {
@@ -346,7 +346,7 @@ public class AnswerOffer {
             // An order for a window is held again, so that it waits for the store or loses only its short lines.
             Routing held = locked.routing().to(new Scheduled(offering.routeUntil(), offer.storeId(), now));
             routings.save(held, offer.ended(Offer.State.WITHDRAWN, code(reason), now), List.of(event), now);
-            routings.saveHeldLines(offer.orderId(), offer.lines());
+            routings.saveHeldLines(offer.orderId(), offer.terms().lines());
             deadlines.set(RoutingDeadlines.WINDOW, offer.orderId().toString(), now);
             deadlines.set(ChangeAvailability.RECHECK, offer.orderId().toString(), now);
         } else {

@@ -80,13 +80,16 @@ public class ExtendOffer {
                 .orElseThrow();
         Window window = locked.routing().order().window();
         Instant lastStart = window == null
-                ? offer.offeredAt()
+                ? offer.terms()
+                        .offeredAt()
                         .plus(settings.longestPromise())
-                        .minus(Duration.between(offer.offeredAt(), offer.promiseAt()))
-                : window.end().minusSeconds((long) candidate.preparationSeconds() + offer.travelSeconds());
-        Duration forNextStore = offer.lastStore() ? Duration.ZERO : settings.answerWithin();
+                        .minus(Duration.between(offer.terms().offeredAt(), offer.promiseAt()))
+                : window.end()
+                        .minusSeconds((long) candidate.preparationSeconds()
+                                + offer.terms().travelSeconds());
+        Duration forNextStore = offer.terms().lastStore() ? Duration.ZERO : settings.answerWithin();
         return Collections.min(List.of(
-                offer.offeredAt().plus(settings.answerAlertWithin()),
+                offer.terms().offeredAt().plus(settings.answerAlertWithin()),
                 lastStart.minus(forNextStore),
                 offering.routeUntil().minus(forNextStore)));
     }

@@ -9,6 +9,7 @@ import io.yike.store.inventory.domain.Load;
 import io.yike.store.ranking.Weight;
 import io.yike.store.routing.domain.ItemSnapshot;
 import io.yike.store.routing.domain.Offer;
+import io.yike.store.routing.domain.OfferTerms;
 import io.yike.store.routing.domain.OfferedLine;
 import io.yike.store.routing.domain.OrderNumber;
 import io.yike.store.routing.domain.PackedLine;
@@ -39,7 +40,7 @@ final class OfferRows {
     }
 
     String lines(Offer offer) {
-        return write(offer.lines());
+        return write(offer.terms().lines());
     }
 
     String write(List<OfferedLine> lines) {
@@ -65,27 +66,28 @@ final class OfferRows {
                 row.uuid("id"),
                 row.uuid("order_id"),
                 row.uuid("offer_store"),
-                row.integer("attempt"),
+                new OfferTerms(
+                        row.integer("attempt"),
+                        read(row.text("offer_lines")),
+                        row.integer("courier_seconds"),
+                        row.integer("travel_seconds"),
+                        row.instant("offered_at"),
+                        row.flag("age_restricted"),
+                        row.flag("last_store"),
+                        row.flag("store_delivers")),
                 constant(Offer.State.class, row.text("offer_state")),
                 row.flag("automatic"),
-                read(row.text("offer_lines")),
                 packed == null
                         ? null
                         : Arrays.stream(StoredJson.read(json, packed, PackedLineRow[].class))
                                 .map(PackedLineRow::toLine)
                                 .toList(),
                 row.findText("offer_reason").orElse(null),
-                row.integer("courier_seconds"),
-                row.integer("travel_seconds"),
-                row.instant("offered_at"),
                 row.findInstant("expires_at").orElse(null),
                 row.findInstant("answered_at").orElse(null),
                 row.findInstant("ready_at").orElse(null),
                 row.instant("promise_at"),
-                row.flag("age_restricted"),
-                number(row),
-                row.flag("last_store"),
-                row.flag("store_delivers"));
+                number(row));
     }
 
     private static @Nullable OrderNumber number(Row row) throws SQLException {

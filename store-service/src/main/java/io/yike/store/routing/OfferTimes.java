@@ -35,11 +35,11 @@ record OfferTimes(Duration lead, Duration answerWithin, Duration lastStoreWait) 
     /// Returns the time of an open offer's next reminder, or else its expiry.
     Instant nextDeadline(Offer offer, Instant now) {
         Instant expiresAt = Objects.requireNonNull(offer.expiresAt());
-        if (!offer.lastStore() || !waitsForLastStore()) {
+        if (!offer.terms().lastStore() || !waitsForLastStore()) {
             return expiresAt;
         }
         return REMINDERS.stream()
-                .map(multiple -> offer.offeredAt().plus(answerWithin.multipliedBy(multiple)))
+                .map(multiple -> offer.terms().offeredAt().plus(answerWithin.multipliedBy(multiple)))
                 .filter(at -> at.isAfter(now) && at.isBefore(expiresAt))
                 .findFirst()
                 .orElse(expiresAt);
@@ -83,7 +83,9 @@ record OfferTimes(Duration lead, Duration answerWithin, Duration lastStoreWait) 
         if (order.roundId() == null || window == null) {
             return usualPreparation;
         }
-        Duration untilDue = Duration.between(offer.offeredAt(), window.start().minusSeconds(offer.travelSeconds()));
+        Duration untilDue = Duration.between(
+                offer.terms().offeredAt(),
+                window.start().minusSeconds(offer.terms().travelSeconds()));
         return untilDue.compareTo(usualPreparation) > 0 ? untilDue : usualPreparation;
     }
 

@@ -10,6 +10,7 @@ import io.yike.store.registering.ChangeAvailability;
 import io.yike.store.registering.domain.Store;
 import io.yike.store.routing.RoutingEvents.PendingEvent;
 import io.yike.store.routing.domain.Offer;
+import io.yike.store.routing.domain.OfferTerms;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState.Accepted;
@@ -113,23 +114,24 @@ class OfferToStore {
                 ids.next(),
                 order.id(),
                 store.id(),
-                routing.attempts() + 1,
+                new OfferTerms(
+                        routing.attempts() + 1,
+                        goods.lines(),
+                        storeDelivers ? 0 : Objects.requireNonNull(candidate.courierSeconds()),
+                        candidate.deliverySeconds(),
+                        now,
+                        goods.ageRestricted(),
+                        isLastStore,
+                        storeDelivers),
                 Offer.State.OPEN,
                 false,
-                goods.lines(),
                 null,
                 null,
-                storeDelivers ? 0 : Objects.requireNonNull(candidate.courierSeconds()),
-                candidate.deliverySeconds(),
-                now,
                 latest.isBefore(routeUntil) ? latest : routeUntil,
                 null,
                 null,
                 window != null && promise.isBefore(window.start()) ? window.start() : promise,
-                goods.ageRestricted(),
-                null,
-                isLastStore,
-                storeDelivers);
+                null);
         PendingEvent offerMadeEvent = RoutingEvents.offerMade(offer, store, candidates, order.roundId());
         if (store.profile().autoAccept() || order.roundId() != null) {
             // A round's bags are numbered with the other orders of the day on which they are handed out.

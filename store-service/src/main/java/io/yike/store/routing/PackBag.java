@@ -68,7 +68,7 @@ class PackBag {
     Packing pack(
             LockedOffer locked, @Nullable List<PackedLine> before, List<LineChange> changes, Store store, Instant now) {
         return Packing.of(
-                locked.offer().lines(),
+                locked.offer().terms().lines(),
                 before,
                 changes,
                 replacements(changes, locked, store, now),
@@ -121,7 +121,7 @@ class PackBag {
                                         .settingOf(item.description().category())
                                         .isHidden()
                                 && licences.allows(item)
-                                && (locked.offer().ageRestricted() || !licences.isAgeRestricted(item)))
+                                && (locked.offer().terms().ageRestricted() || !licences.isAgeRestricted(item)))
                         .ifPresent(item -> replacements.put(
                                 item.sku(),
                                 new Replacement(
@@ -147,7 +147,7 @@ class PackBag {
     private static int positionOf(String sku, Offer offer, List<LineChange> changes) {
         for (int i = 0; i < changes.size(); i++) {
             int number = changes.get(i).line();
-            if (offer.lines().stream()
+            if (offer.terms().lines().stream()
                     .anyMatch(line -> line.line() == number && line.sku().equals(sku))) {
                 return i;
             }

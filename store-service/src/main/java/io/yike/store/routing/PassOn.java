@@ -8,6 +8,7 @@ import io.yike.store.inventory.ReportMissing;
 import io.yike.store.inventory.ReserveStock;
 import io.yike.store.routing.domain.DeclineReason;
 import io.yike.store.routing.domain.Offer;
+import io.yike.store.routing.domain.OfferTerms;
 import io.yike.store.routing.domain.Routing;
 import io.yike.store.routing.domain.RoutingState;
 import java.time.Clock;
@@ -106,23 +107,24 @@ public class PassOn {
                 ids.next(),
                 orderId,
                 storeId,
-                routing.attempts() + 1,
+                new OfferTerms(
+                        routing.attempts() + 1,
+                        routings.heldLines(orderId).orElseThrow(),
+                        0,
+                        0,
+                        now,
+                        false,
+                        false,
+                        false),
                 Offer.State.DECLINED,
                 false,
-                routings.heldLines(orderId).orElseThrow(),
                 null,
                 wireValue(reason),
-                0,
-                0,
-                now,
                 now,
                 now,
                 null,
                 Objects.requireNonNull(routing.order().window()).start(),
-                false,
-                null,
-                false,
-                false);
+                null);
         Routing seeking = routing.offering(new RoutingState.Seeking(held.routeUntil()));
         routings.offer(seeking, declined, List.of(), List.of(), now);
         deadlines.clear(RoutingDeadlines.WINDOW, orderId.toString());

@@ -63,13 +63,13 @@ final class RoutingEvents {
                                 offer.id(),
                                 offer.storeId(),
                                 store.profile().name(),
-                                offer.attempt(),
-                                offer.offeredAt(),
+                                offer.terms().attempt(),
+                                offer.terms().offeredAt(),
                                 Objects.requireNonNull(offer.expiresAt()),
                                 offer.promiseAt(),
                                 candidates(candidates))
                         .storeSecondName(store.profile().names().secondName())
-                        .lastStore(offer.lastStore() ? Boolean.TRUE : null)
+                        .lastStore(offer.terms().lastStore() ? Boolean.TRUE : null)
                         .roundId(roundId));
     }
 
@@ -118,7 +118,7 @@ final class RoutingEvents {
                                 offer.automatic(),
                                 Objects.requireNonNull(offer.answeredAt()))
                         .number(shortNumber(offer))
-                        .ageRestricted(offer.ageRestricted() ? Boolean.TRUE : null)
+                        .ageRestricted(offer.terms().ageRestricted() ? Boolean.TRUE : null)
                         .load(load(offer))
                         .unattended(store.profile().unattended() ? Boolean.TRUE : null)
                         .ownDelivery(
@@ -179,14 +179,14 @@ final class RoutingEvents {
                                 offer.orderId(),
                                 store.id(),
                                 point(store),
-                                offer.lines().stream()
+                                offer.terms().lines().stream()
                                         .map(RoutingEvents::reserved)
                                         .toList(),
                                 money(offer.storeTotal()),
                                 Objects.requireNonNull(offer.readyAt()),
                                 offer.promiseAt())
                         .number(shortNumber(offer))
-                        .ageRestricted(offer.ageRestricted() ? Boolean.TRUE : null)
+                        .ageRestricted(offer.terms().ageRestricted() ? Boolean.TRUE : null)
                         .storeName(store.profile().name())
                         .storeSecondName(store.profile().names().secondName())
                         .ownDelivery(constantOrNull(
@@ -196,8 +196,9 @@ final class RoutingEvents {
 
     /// Returns who delivers as it is published, or null if only couriers do.
     private static @Nullable String ownDelivery(Offer offer, RoutedOrder order, Store store) {
-        OwnDelivery ownDelivery =
-                offer.storeDelivers() ? OwnDelivery.ALWAYS : store.profile().ownDelivery();
+        OwnDelivery ownDelivery = offer.terms().storeDelivers()
+                ? OwnDelivery.ALWAYS
+                : store.profile().ownDelivery();
         return order.fulfilment() == Fulfilment.PICKUP || order.toLocker() || ownDelivery == OwnDelivery.NEVER
                 ? null
                 : wireValue(ownDelivery);

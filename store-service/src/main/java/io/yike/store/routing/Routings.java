@@ -242,20 +242,20 @@ public class Routings {
                 .param("order", routing.order().id())
                 .param("store", newOffer.storeId())
                 .param("round", routing.order().roundId())
-                .param("lastStore", newOffer.lastStore())
-                .param("storeDelivers", newOffer.storeDelivers())
-                .param("attempt", newOffer.attempt())
+                .param("lastStore", newOffer.terms().lastStore())
+                .param("storeDelivers", newOffer.terms().storeDelivers())
+                .param("attempt", newOffer.terms().attempt())
                 .param("state", wireValue(newOffer.state()))
                 .param("automatic", newOffer.automatic())
-                .param("ageRestricted", newOffer.ageRestricted())
+                .param("ageRestricted", newOffer.terms().ageRestricted())
                 .param("lines", offers.lines(newOffer))
                 .param("packed", offers.packed(newOffer))
                 .param("reason", newOffer.reason())
                 .param("numberDay", number == null ? null : number.day())
                 .param("number", number == null ? null : number.value())
-                .param("travel", newOffer.travelSeconds())
-                .param("courier", newOffer.courierSeconds())
-                .param("offeredAt", Row.utc(newOffer.offeredAt()))
+                .param("travel", newOffer.terms().travelSeconds())
+                .param("courier", newOffer.terms().courierSeconds())
+                .param("offeredAt", Row.utc(newOffer.terms().offeredAt()))
                 .param("expiresAt", timeOrNull(newOffer.expiresAt()))
                 .param("answeredAt", timeOrNull(newOffer.answeredAt()))
                 .param("readyAt", timeOrNull(newOffer.readyAt()))
@@ -439,7 +439,7 @@ public class Routings {
         if (!offer.endedUnaccepted()) {
             return null;
         }
-        if (attempts > offer.attempt()) {
+        if (attempts > offer.terms().attempt()) {
             return OfferedOrder.OrderOutcome.REASSIGNED;
         }
         return routingState.equals("failed") || routingState.equals("released") ? OfferedOrder.OrderOutcome.LOST : null;

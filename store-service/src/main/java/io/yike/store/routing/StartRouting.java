@@ -19,6 +19,7 @@ import io.yike.store.registering.domain.Store;
 import io.yike.store.restrictions.RestrictedCategories;
 import io.yike.store.routing.domain.CategoryDefaults;
 import io.yike.store.routing.domain.Offer;
+import io.yike.store.routing.domain.OfferTerms;
 import io.yike.store.routing.domain.Picks;
 import io.yike.store.routing.domain.RoutedOrder;
 import io.yike.store.routing.domain.Routing;
@@ -192,27 +193,28 @@ public class StartRouting {
                 ids.next(),
                 order.id(),
                 storeId,
-                1,
+                new OfferTerms(
+                        1,
+                        picks.withinLimits(
+                                shelf,
+                                new CategoryDefaults(
+                                        taxRates.of(storeId), licences.rules().pictures())),
+                        courierSeconds,
+                        travelSeconds,
+                        now,
+                        licences.anyAgeRestricted(carriedItems, picks.stock())
+                                || order.unlistedGoods().stream().anyMatch(Unlisted::ageCheck),
+                        false,
+                        storeDelivers),
                 Offer.State.OPEN,
                 true,
-                picks.withinLimits(
-                        shelf,
-                        new CategoryDefaults(
-                                taxRates.of(storeId), licences.rules().pictures())),
                 null,
                 null,
-                courierSeconds,
-                travelSeconds,
-                now,
                 null,
                 null,
                 null,
                 now,
-                licences.anyAgeRestricted(carriedItems, picks.stock())
-                        || order.unlistedGoods().stream().anyMatch(Unlisted::ageCheck),
-                null,
-                false,
-                storeDelivers);
+                null);
         Offer accepted = offer.accepted(
                 offer.asOffered(), store.profile().preparation(), true, order.window(), numbers.next(store, now), now);
         routings.offer(

@@ -54,7 +54,7 @@ class CounterStoreClient implements CounterStores {
 
     @Override
     public Optional<StoreAnswer> findSuppliedGoods(Order order) {
-        UUID storeId = order.takenAt();
+        UUID storeId = order.placement().takenAt();
         if (storeId == null) {
             return Optional.empty();
         }
@@ -73,7 +73,7 @@ class CounterStoreClient implements CounterStores {
                         FulfilmentJson.fromValue(WireValues.wireValue(order.fulfilment())),
                         order.lines().stream().map(line -> wanted(line.item())).toList())
                 .storeId(storeId);
-        Coordinate destination = order.destination();
+        Coordinate destination = order.placement().destination();
         return destination == null
                 ? request
                 : request.destination(new GeoPointJson(destination.latitude(), destination.longitude()));

@@ -7,7 +7,6 @@ import io.yike.order.quoting.domain.Fulfilment;
 import io.yike.order.quoting.domain.Kind;
 import io.yike.order.quoting.domain.Window;
 import io.yike.payments.Money;
-import io.yike.travel.Coordinate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,36 +21,19 @@ import org.jspecify.annotations.Nullable;
 /// Each trigger is a method that returns the order's decision for its current state. The switches have no
 /// default branch, so a new state does not compile until it handles every trigger.
 ///
-/// @param takenAt the store of a counter order, otherwise null
-/// @param goodsTotal the total of the lines as ordered
 /// @param deliveryFee as quoted, or zero after a change to a pickup; never raised
-/// @param destination the delivery point, or the resident's location for a pickup; null only for counter
-///     pickups
 /// @param agreement the other agreed terms
-/// @param toLocker whether delivery to a locker cell was requested
-/// @param hasTakeBack whether the order includes a take-back of old appliances
 /// @param storeHandedOverAt when the order's store last changed hands; null if it never has
 /// @param sequence the number of events recorded so far
 public record Order(
         UUID id,
-        Kind kind,
+        Placement placement,
         Fulfilment fulfilment,
-        Buyer buyer,
-        @Nullable UUID takenAt,
-        List<Line> lines,
-        Money goodsTotal,
         Money deliveryFee,
         PaymentMethod payBy,
-        @Nullable Coordinate destination,
         @Nullable Window window,
-        IfUnreachable unreachable,
-        @Nullable UUID quoteId,
-        @Nullable String reference,
         Agreement agreement,
-        boolean toLocker,
-        boolean hasTakeBack,
         @Nullable Instant storeHandedOverAt,
-        Instant placedAt,
         Instant updatedAt,
         long sequence,
         Delivery delivery,
@@ -60,8 +42,12 @@ public record Order(
     /// How long before its window an order needs to be packed, at most.
     private static final Duration PACKING_LEAD = Duration.ofHours(2);
 
-    public Order {
-        lines = List.copyOf(lines);
+    public Buyer buyer() {
+        return placement.buyer();
+    }
+
+    public List<Line> lines() {
+        return placement.lines();
     }
 
     /// Returns the buyer's current total: as ordered, or for the goods that the store supplies.
@@ -72,7 +58,7 @@ public record Order(
     /// Returns the total that the order was placed with.
     public Money totalAsPlaced() {
         Money droppedFee = agreement.changes().droppedFee();
-        return goodsTotal.plus(droppedFee == null ? deliveryFee : droppedFee);
+        return placement.goodsTotal().plus(droppedFee == null ? deliveryFee : droppedFee);
     }
 
     /// Whether the order was placed as a delivery, and is now a pickup.
@@ -82,12 +68,12 @@ public record Order(
 
     /// Returns the store that is the order's buyer, because it took the order at its counter or entered it; or null.
     public @Nullable UUID buyingStoreId() {
-        return buyer.role() == Buyer.Role.STORE ? buyer.id() : null;
+        return buyer().role() == Buyer.Role.STORE ? buyer().id() : null;
     }
 
     /// Whether a store or its organiser entered the order in a round, for a buyer without an account.
     public boolean isEntered() {
-        return kind == Kind.ROUTED && buyingStoreId() != null;
+        return placement.kind() == Kind.ROUTED && buyingStoreId() != null;
     }
 
     /// Whether the order's store had another owner at that time.
@@ -108,7 +94,7 @@ public record Order(
 
     /// Returns whether the store delivers this order itself; null if only couriers do, as for a locker.
     public @Nullable OwnDelivery ownDelivery() {
-        return fulfilment == Fulfilment.PICKUP || toLocker
+        return fulfilment == Fulfilment.PICKUP || placement.toLocker()
                 ? null
                 : state.findAcceptance().map(Acceptance::ownDelivery).orElse(null);
     }
@@ -133,18 +119,18 @@ public record Order(
 
     /// Returns the buyer's choice, except that age-restricted goods are never left at the door.
     public IfUnreachable ifUnreachable() {
-        return isAgeRestricted() ? IfUnreachable.RETURN : unreachable;
+        return isAgeRestricted() ? IfUnreachable.RETURN : placement.unreachable();
     }
 
     /// Returns the amount that the buyer currently pays for goods.
     public Money goods() {
-        return state.findAcceptance().map(Acceptance::goodsTotal).orElse(goodsTotal);
+        return state.findAcceptance().map(Acceptance::goodsTotal).orElse(placement.goodsTotal());
     }
 
     /// Returns the amount owed to the store for its goods. If the buyer pays store prices, the store gets
     /// what the buyer pays and any subsidy, so that no other party has to pay a difference.
     public Money owedToStore(Acceptance acceptance) {
-        return switch (buyer.pricedBy()) {
+        return switch (buyer().pricedBy()) {
             case PLATFORM -> acceptance.storeTotal();
             case STORE -> acceptance.goodsTotal().plus(Subsidies.paid(this));
         };
@@ -153,7 +139,7 @@ public record Order(
     /// Returns the platform whose order this is: the buyer, or the office of its programme.
     public @Nullable UUID platformId() {
         ProgrammeTerms programme = agreement.programme();
-        return programme == null ? buyer.platformId() : programme.officeId();
+        return programme == null ? buyer().platformId() : programme.officeId();
     }
 
     /// Returns the discount. Under a programme or with a coupon, it is the part that falls on the supplied goods.
@@ -173,7 +159,7 @@ public record Order(
 
     /// Returns the routing deadline: the end of the window if there is one, otherwise `timeout` after placing.
     public Instant routeUntil(Duration timeout) {
-        return window == null ? placedAt.plus(timeout) : window.end();
+        return window == null ? placement.placedAt().plus(timeout) : window.end();
     }
 
     /// Returns why the recipient details cannot be corrected, or null if they can.
@@ -194,14 +180,14 @@ public record Order(
 
     /// Returns the party at fault when the buyer cancels.
     public Fault buyersFault() {
-        return switch (buyer.role()) {
+        return switch (buyer().role()) {
             case PLATFORM -> Fault.PLATFORM;
             case RESIDENT, STORE -> Fault.RESIDENT;
         };
     }
 
     public BasketLine item(int lineNumber) {
-        return lines.get(lineNumber - 1).item();
+        return lines().get(lineNumber - 1).item();
     }
 
     /// Handles an authorised payment, or one that is due at the door. A routed order then searches for a
@@ -209,8 +195,9 @@ public record Order(
     public Decision authorise(Instant at, Instant routeUntil) {
         return switch (state) {
             case OrderState.Placed() -> {
-                OrderState next =
-                        takenAt == null ? new OrderState.Authorised(routeUntil) : new OrderState.Taken(takenAt, at);
+                OrderState next = placement.takenAt() == null
+                        ? new OrderState.Authorised(routeUntil)
+                        : new OrderState.Taken(placement.takenAt(), at);
                 yield transition(next, at, new OrderEvent.Authorised(at, Actor.SYSTEM, routeUntil));
             }
             case OrderState.Waiting _, OrderState.UnderWay _, OrderState.Ended _ -> ignored();
@@ -552,7 +539,7 @@ public record Order(
     }
 
     Money zero() {
-        return Money.zero(goodsTotal.currency());
+        return Money.zero(placement.goodsTotal().currency());
     }
 
     Decision ignored() {
@@ -581,24 +568,13 @@ public record Order(
             PaymentMethod nextPayBy) {
         return new Order(
                 id,
-                kind,
+                placement,
                 nextFulfilment,
-                buyer,
-                takenAt,
-                lines,
-                goodsTotal,
                 nextFee,
                 nextPayBy,
-                destination,
                 nextWindow,
-                unreachable,
-                quoteId,
-                reference,
                 nextAgreement,
-                toLocker,
-                hasTakeBack,
                 storeHandedOverAt,
-                placedAt,
                 updatedAt,
                 sequence,
                 delivery,
@@ -608,24 +584,13 @@ public record Order(
     Order with(Delivery nextDelivery, OrderState nextState, long nextSequence, Instant at) {
         return new Order(
                 id,
-                kind,
+                placement,
                 fulfilment,
-                buyer,
-                takenAt,
-                lines,
-                goodsTotal,
                 deliveryFee,
                 payBy,
-                destination,
                 window,
-                unreachable,
-                quoteId,
-                reference,
                 agreement,
-                toLocker,
-                hasTakeBack,
                 storeHandedOverAt,
-                placedAt,
                 at.isAfter(updatedAt) ? at : updatedAt,
                 nextSequence,
                 nextDelivery,

@@ -21,7 +21,7 @@ public final class PassingOn {
         Window window = order.window();
         return order.state() instanceof OrderState.Accepted(Acceptance acceptance)
                 && Boolean.TRUE.equals(acceptance.automatic())
-                && order.takenAt() == null
+                && order.placement().takenAt() == null
                 && order.agreement().onlyStoreId() == null
                 && !acceptance.isAtUnattendedStore()
                 && !order.isTest()

@@ -36,14 +36,14 @@ public final class ProgrammeOrders {
     /// Spreads the subsidy over the programme's goods. store-service refuses other substitutes. If it forwards one,
     /// the office does not pay for it, and the member still pays no more than agreed.
     private static List<FilledLine> lessSubsidy(Order order, List<FilledLine> bag) {
-        String currency = order.goodsTotal().currency();
+        String currency = order.placement().goodsTotal().currency();
         long covered = bag.stream()
                 .filter(line -> isCovered(order, line))
                 .mapToLong(line -> line.total().amount())
                 .sum();
         long subsidy = Math.min(
                 covered, Objects.requireNonNull(order.agreement().discount()).amount());
-        long leftForOthers = order.goodsTotal().amount() - (covered - subsidy);
+        long leftForOthers = order.placement().goodsTotal().amount() - (covered - subsidy);
         long coveredSoFar = 0;
         List<FilledLine> priced = new ArrayList<>();
         for (FilledLine line : bag) {

@@ -20,7 +20,7 @@ final class StoreAnswers {
         Instant at = answer.acceptedAt();
         return switch (check(order, answer)) {
             case PartialAccept.Verdict.Forbidden _ ->
-                order.kind() == Kind.COUNTER
+                order.placement().kind() == Kind.COUNTER
                         ? order.cancelled("item_sold_out", Fault.STORE, order.zero(), Actor.SYSTEM, at)
                         : order.unfulfilled("partial_not_permitted", at);
             case PartialAccept.Verdict.TooExpensive _ -> order.unfulfilled("price_higher", at);
@@ -98,7 +98,8 @@ final class StoreAnswers {
         }
         PartialAccept.Prices prices = switch (order.buyer().pricedBy()) {
             case PLATFORM -> PartialAccept.Prices.PLATFORMS;
-            case STORE -> order.kind() == Kind.COUNTER ? PartialAccept.Prices.COUNTERS : PartialAccept.Prices.STORES;
+            case STORE ->
+                order.placement().kind() == Kind.COUNTER ? PartialAccept.Prices.COUNTERS : PartialAccept.Prices.STORES;
         };
         return PartialAccept.check(
                 order.lines(), answer.lines(), prices, order.agreement().quotedTerms());

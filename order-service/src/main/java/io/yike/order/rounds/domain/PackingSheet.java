@@ -77,7 +77,7 @@ public record PackingSheet(List<Goods> totals, List<Bag> bags, List<Bag> dropped
                 .map(order -> bag(order, names.get(order.id())))
                 .sorted(Comparator.comparing(PackingSheet::sortKey, Comparator.nullsLast(alphabet))
                         .thenComparingInt(bag -> Objects.requireNonNullElse(bag.number(), Integer.MAX_VALUE))
-                        .thenComparing(bag -> bag.order().placedAt())
+                        .thenComparing(bag -> bag.order().placement().placedAt())
                         .thenComparing(bag -> bag.order().id()))
                 .toList();
         List<Bag> bags = all.stream()

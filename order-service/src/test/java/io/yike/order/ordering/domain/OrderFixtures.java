@@ -78,26 +78,27 @@ final class OrderFixtures {
             Buyer buyer, Kind kind, Fulfilment fulfilment, PaymentMethod payBy, BasketLine... lines) {
         return new Order(
                 UUID.fromString("01937f3c-6f4e-7a10-8f6b-0f0f3d1c2b03"),
-                kind,
+                new Placement(
+                        kind,
+                        buyer,
+                        kind == Kind.COUNTER ? STORE : null,
+                        IntStream.range(0, lines.length)
+                                .mapToObj(i -> new Line(i + 1, lines[i]))
+                                .toList(),
+                        List.of(lines).stream().map(BasketLine::total).reduce(yuan(0), Money::plus),
+                        new Coordinate(31.2304, 121.4737),
+                        IfUnreachable.RETURN,
+                        null,
+                        null,
+                        false,
+                        false,
+                        PLACED_AT),
                 fulfilment,
-                buyer,
-                kind == Kind.COUNTER ? STORE : null,
-                IntStream.range(0, lines.length)
-                        .mapToObj(i -> new Line(i + 1, lines[i]))
-                        .toList(),
-                List.of(lines).stream().map(BasketLine::total).reduce(yuan(0), Money::plus),
                 fulfilment == Fulfilment.PICKUP ? yuan(0) : yuan(4.00),
                 payBy,
-                new Coordinate(31.2304, 121.4737),
-                null,
-                IfUnreachable.RETURN,
-                null,
                 null,
                 Agreement.EMPTY,
-                false,
-                false,
                 null,
-                PLACED_AT,
                 PLACED_AT,
                 1,
                 new Delivery.NotBegun(),

@@ -122,7 +122,8 @@ class OffersController implements OffersApi {
                             : routings.listOffered(storeId, requestedState, orderId, after, pageSize).stream()
                                     .filter(offered -> offered.offer().isVisibleFrom(historyStart::obtain))
                                     .toList(),
-                    last -> new Cursor(last.offer().offeredAt(), last.offer().id()));
+                    last -> new Cursor(
+                            last.offer().terms().offeredAt(), last.offer().id()));
             String eTag = eTag(page);
             if (!eTag.equals(ifNoneMatch)) {
                 return ResponseEntity.ok()
@@ -288,17 +289,19 @@ class OffersController implements OffersApi {
                 .kind(offered.counter() ? OfferJson.KindEnum.COUNTER : OfferJson.KindEnum.ROUTED)
                 .fulfilment(FulfilmentJson.fromValue(wireValue(offered.fulfilment())))
                 .automatic(offer.automatic())
-                .lastStore(offer.lastStore() ? Boolean.TRUE : null)
+                .lastStore(offer.terms().lastStore() ? Boolean.TRUE : null)
                 .storeDelivers(
-                        (offer.storeDelivers() && offered.fulfilment() == Fulfilment.DELIVERY) ? Boolean.TRUE : null)
+                        (offer.terms().storeDelivers() && offered.fulfilment() == Fulfilment.DELIVERY)
+                                ? Boolean.TRUE
+                                : null)
                 .orderOutcome(
                         offered.outcome() == null
                                 ? null
                                 : OfferJson.OrderOutcomeEnum.fromValue(wireValue(offered.outcome())))
                 .roundId(offered.roundId())
                 .number(offer.number() == null ? null : offer.number().value())
-                .ageRestricted(offer.ageRestricted() ? Boolean.TRUE : null)
-                .lines(offer.lines().stream()
+                .ageRestricted(offer.terms().ageRestricted() ? Boolean.TRUE : null)
+                .lines(offer.terms().lines().stream()
                         .map(line -> new OfferLineJson(
                                         line.line(),
                                         line.sku(),
@@ -320,7 +323,7 @@ class OffersController implements OffersApi {
                 .storeTotal(money(offer.storeTotal()))
                 .window(window == null ? null : new TimeWindowJson(time(window.start()), time(window.end())))
                 .reason(offer.reason())
-                .offeredAt(time(offer.offeredAt()))
+                .offeredAt(time(offer.terms().offeredAt()))
                 .expiresAt(timeOrNull(offer.expiresAt()))
                 .answeredAt(timeOrNull(offer.answeredAt()))
                 .readyAt(timeOrNull(offer.readyAt()))

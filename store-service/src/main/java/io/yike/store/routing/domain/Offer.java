@@ -16,39 +16,26 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param packed the lines that the store packs; null until it accepts
 /// @param reason why the offer was declined, withdrawn or released
-/// @param courierSeconds the expected time until a courier arrives, counted from the offer
-/// @param travelSeconds the time for delivering the bag, including its handover
 /// @param expiresAt null for a counter order, which needs no response
 /// @param readyAt the expected time, or the actual time once the bag is ready; null until accepted
 /// @param promiseAt the arrival time that is promised to the buyer
-/// @param ageRestricted whether alcohol or tobacco was reserved for it
 /// @param number null until it is accepted, and for offers of earlier releases
-/// @param lastStore whether no other store could serve the order when the offer was made
-/// @param storeDelivers whether the store is the carrier from the start
 public record Offer(
         UUID id,
         UUID orderId,
         UUID storeId,
-        int attempt,
+        OfferTerms terms,
         State state,
         boolean automatic,
-        List<OfferedLine> lines,
         @Nullable List<PackedLine> packed,
         @Nullable String reason,
-        int courierSeconds,
-        int travelSeconds,
-        Instant offeredAt,
         @Nullable Instant expiresAt,
         @Nullable Instant answeredAt,
         @Nullable Instant readyAt,
         Instant promiseAt,
-        boolean ageRestricted,
-        @Nullable OrderNumber number,
-        boolean lastStore,
-        boolean storeDelivers) {
+        @Nullable OrderNumber number) {
 
     public Offer {
-        lines = List.copyOf(lines);
         packed = packed == null ? null : List.copyOf(packed);
     }
 
@@ -75,7 +62,7 @@ public record Offer(
         return state == State.OPEN
                 || state == State.ACCEPTED
                 || state == State.READY
-                || !offeredAt.isBefore(historyStart.get());
+                || !terms.offeredAt().isBefore(historyStart.get());
     }
 
     public boolean endedUnaccepted() {
@@ -84,7 +71,9 @@ public record Offer(
 
     /// Returns the lines as they are packed if the store changes nothing.
     public List<PackedLine> asOffered() {
-        return lines.stream().map(line -> PackedLine.of(line, line.reserved())).toList();
+        return terms.lines().stream()
+                .map(line -> PackedLine.of(line, line.reserved()))
+                .toList();
     }
 
     public List<PackedLine> packedOrAsOffered() {
@@ -108,7 +97,7 @@ public record Offer(
 
     /// Returns the SKU or barcode by which the order names the item of a line.
     public String orderedAs(int line) {
-        return lines.stream()
+        return terms.lines().stream()
                 .filter(offered -> offered.line() == line)
                 .findFirst()
                 .orElseThrow()
@@ -117,7 +106,7 @@ public record Offer(
 
     /// Returns the total of the packed lines at the store's own prices.
     public Money storeTotal() {
-        Money total = Money.zero(lines.getFirst().storeUnitPrice().currency());
+        Money total = Money.zero(terms.lines().getFirst().storeUnitPrice().currency());
         for (PackedLine line : packedOrAsOffered()) {
             total = total.plus(line.total());
         }
@@ -139,8 +128,8 @@ public record Offer(
             OrderNumber orderNumber,
             Instant now) {
         Instant ready = now.plus(preparation);
-        Instant courier = offeredAt.plusSeconds(courierSeconds);
-        Instant promise = (ready.isAfter(courier) ? ready : courier).plusSeconds(travelSeconds);
+        Instant courier = terms.offeredAt().plusSeconds(terms.courierSeconds());
+        Instant promise = (ready.isAfter(courier) ? ready : courier).plusSeconds(terms.travelSeconds());
         Instant promised = window != null && promise.isBefore(window.start()) ? window.start() : promise;
         return copy(next -> {
             next.state = State.ACCEPTED;
@@ -207,22 +196,15 @@ public record Offer(
                 id,
                 orderId,
                 storeId,
-                attempt,
+                terms,
                 next.state,
                 next.automatic,
-                lines,
                 next.packed,
                 next.reason,
-                courierSeconds,
-                travelSeconds,
-                offeredAt,
                 next.expiresAt,
                 next.answeredAt,
                 next.readyAt,
                 next.promiseAt,
-                ageRestricted,
-                next.number,
-                lastStore,
-                storeDelivers);
+                next.number);
     }
 }
