@@ -206,6 +206,27 @@ class VisitPageTest extends PageTest {
                 .isEqualTo("12 Lake Road");
     }
 
+    @Test
+    void aWorkerIsShownTheVisitsThatSheHasGainedAndLost() {
+        platform.party = "resource:cleaning";
+        api.lists("/v1/bookings");
+        Page phone = open("/keeper/", "en-GB");
+        phone.waitForCondition(() -> phone.evaluate("localStorage.getItem('kept visits cleaning')") != null);
+        assertThat(phone.locator(".warn")).hasCount(0);
+
+        api.lists("/v1/bookings", due(visit("confirmed", FEE, "")));
+        phone.reload();
+        assertThat(phone.locator(".warn")).containsText("New visit");
+        phone.locator(".warn button").click();
+        assertThat(phone.locator(".warn")).hasCount(0);
+
+        api.lists("/v1/bookings");
+        phone.reload();
+        assertThat(phone.locator(".warn")).containsText("You no longer go");
+        assertThat(Browsers.obstacles(phone)).isEmpty();
+        screenshot(phone, "visit-taken-away");
+    }
+
     private void respond(String step, String booking) {
         api.stub("POST " + BOOKING + step, booking);
         platform.stubs.put(
