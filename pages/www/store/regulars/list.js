@@ -25,7 +25,7 @@ export async function placeInMeal(roundId, resume) {
   /** @type {{refusals: import('../../types.js').StandingOrderRefusal[]}} */
   const result = await requestWithRetry(
     'POST',
-    `/v1/rounds/${roundId}/standing-orders${resume ? `?resume=${resume}` : ''}`,
+    `/v1/rounds/${roundId}/standing-orders` + (resume ? `?resume=${resume}` : ''),
   );
   if (result.refusals.length) await errorMessages.load();
   for (const { standingOrderId, code } of result.refusals) refusals.set(roundId + standingOrderId, code);

@@ -38,7 +38,7 @@ public final class PlainHttp {
     public static String read(HttpRequest.Builder request) throws IOException {
         var response = send(request, BodyHandlers.ofString());
         if (response.statusCode() >= 300) {
-            throw new IOException(response.uri() + " returned " + response.statusCode() + ": "
+            throw new IOException(response.uri() + " answers " + response.statusCode() + ": "
                     + response.body().lines().findFirst().orElse(""));
         }
         return response.body();
