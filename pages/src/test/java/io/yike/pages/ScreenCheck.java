@@ -21,19 +21,20 @@ import tools.jackson.databind.json.JsonMapper;
 /// console as an error, which makes it one of [Browsers#complaints].
 final class ScreenCheck {
 
-    static final Path PAGES = Path.of("..", "pages", "www");
+    /// This class also runs in `checks/platform-tests`, one folder further down.
+    private static final Path CHECKOUT = Path.of(Files.isDirectory(Path.of("../pages")) ? ".." : "../..");
+
+    static final Path PAGES = CHECKOUT.resolve("pages/www");
 
     private static final String FONTS = "/META-INF/resources/webjars/roboto-fontface/0.10.0/fonts/roboto/";
     private static final List<String> PARTS = List.of("screen-faults.js", "screen-copy.js", "screen-watch.js");
 
     /// The folders of the scripts that may select elements by a class that has no style.
     private static final List<Path> SCRIPTS = List.of(
-            PAGES,
-            Path.of("..", "demo", "src", "main", "resources"),
-            Path.of("..", "gateway", "src", "main", "resources", "docs"));
+            PAGES, CHECKOUT.resolve("demo/src/main/resources"), CHECKOUT.resolve("gateway/src/main/resources/docs"));
 
     private static final List<Path> TESTS =
-            List.of(Path.of("..", "pages", "src", "test"), Path.of("..", "checks", "platform-tests", "src", "test"));
+            List.of(CHECKOUT.resolve("pages/src/test"), CHECKOUT.resolve("checks/platform-tests/src/test"));
 
     private static final Pattern LOCATOR = Pattern.compile("locator\\(\\s*(\")(.+?)\"");
     private static final Pattern RULE = Pattern.compile("(?m)^( *)(.+)[{,]$");

@@ -188,14 +188,18 @@ public final class Contract {
 
         /// Returns the ways in which a JSON request body violates the contract.
         public List<String> requestViolations(String body) {
-            return takesJson() ? parsed(body, this::requestViolations) : List.of();
+            return takesJson()
+                    ? parsed(
+                            body,
+                            sent -> schemaViolations(
+                                    asEdit().map(edit -> edit.writable(sent)).orElse(sent)))
+                    : List.of();
         }
 
-        /// Returns the ways in which a parsed request body violates the contract.
-        public List<String> requestViolations(JsonNode body) {
+        /// Checks a whole JSON request body against its schema, even the fields that an edit ignores.
+        public List<String> schemaViolations(JsonNode body) {
             JsonNode schema = requestContent().path("application/json").path("schema");
-            JsonNode writable = asEdit().map(edit -> edit.writable(body)).orElse(body);
-            return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, writable);
+            return schema.isMissingNode() ? List.of() : violations(id() + " request", schema, body);
         }
 
         /// Returns this operation as an edit, if it is a `PUT` that takes JSON.

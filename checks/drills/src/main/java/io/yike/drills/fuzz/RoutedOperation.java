@@ -97,7 +97,7 @@ public record RoutedOperation(Contract contract, Contract.Operation documented, 
                 ? List.of()
                 : Contract.parsed(
                         body.startsWith(BYTE_ORDER_MARK) ? body.substring(1) : body,
-                        sent -> documented.requestViolations(withoutNullProperties(sent)));
+                        sent -> documented.schemaViolations(withoutNullProperties(sent)));
     }
 
     private static JsonNode withoutNullProperties(JsonNode node) {

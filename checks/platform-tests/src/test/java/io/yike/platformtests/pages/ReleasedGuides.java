@@ -19,13 +19,13 @@ final class ReleasedGuides {
     /// Copies them from the Git history, or skips the test if the clone is too shallow.
     static void unpack(Path folder) throws IOException, InterruptedException {
         String commit = Files.readString(Path.of("../../.ci/last-release")).strip();
-        if (!succeeds("git -C .. cat-file -e \"$1\"", commit)) {
+        if (!succeeds("git -C ../.. cat-file -e \"$1\"", commit)) {
             String reason = "SKIPPED: the guides of release " + commit + " need `git fetch --unshallow`";
             System.err.println(reason);
             abort(reason);
         }
         assertThat(succeeds("""
-                        git -C .. archive -o "$2/guides.tar" "$1" README.md docs/integrate sdk/java/examples sdk/typescript
+                        git -C ../.. archive -o "$2/guides.tar" "$1" README.md docs/integrate sdk/java/examples sdk/typescript
                         tar -xf "$2/guides.tar" -C "$2"
                         """, commit, folder.toString()))
                 .as("unpacking the guides of release %s", commit)

@@ -173,6 +173,9 @@ public final class ApiClient {
                 var retryAfter = retryAfter(response);
                 wait = retryAfter.compareTo(wait) > 0 ? retryAfter : wait;
             } catch (IOException broken) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new ApiException("interrupted", broken);
+                }
                 last = broken.toString();
             }
             connection.countRetry();
