@@ -124,11 +124,8 @@ public final class ListLatencies {
         // A query that timed out is a slow sample, and the other lists are still worth timing.
         boolean isTimeout = response.statusCode() == 503 && millis >= TIMEOUT_AT_LEAST.toMillis();
         if (response.statusCode() != 200 && !isTimeout) {
-            throw new IOException("GET %s returned %d: %s"
-                    .formatted(
-                            response.uri(),
-                            response.statusCode(),
-                            new String(response.body(), StandardCharsets.UTF_8)));
+            throw new IOException("GET " + response.uri() + " returned " + response.statusCode() + ": "
+                    + new String(response.body(), StandardCharsets.UTF_8));
         }
         return new Response(millis, JsonMapper.shared().readTree(response.body()));
     }
