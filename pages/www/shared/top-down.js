@@ -1,4 +1,5 @@
 /// Shows a loading page's sections from the top down, so that a late section never pushes down one that is visible.
+/// Their height cannot be reserved instead, because it is unknown whether they exist.
 import { loading, redraw, html, nothing } from './render.js';
 
 /** After this time, a slow request no longer holds back the sections below it. */

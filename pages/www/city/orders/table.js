@@ -1,4 +1,5 @@
 /// The columns of every table of orders. They name no buyer, because reading a buyer's details is audit-logged.
+/// A polled list with buyers would fill that log, and hide the reads that matter.
 import { requestJson } from '../../shared/api.js';
 import { commonTexts, formatMoney } from '../../shared/i18n.js';
 import { lazyView } from '../../shared/lazy.js';

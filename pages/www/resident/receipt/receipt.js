@@ -1,4 +1,5 @@
 // The printable receipt of a completed order, booking or pickup: `?order=`, `?booking=` or `?pickup=`.
+// It is built from the current records and is not stored, because refunds can come weeks after the sale.
 import { ApiError } from '../../shared/api.js';
 import { city } from '../../shared/city.js';
 import { html, icon, nothing } from '../../shared/render.js';

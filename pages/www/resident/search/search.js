@@ -1,4 +1,5 @@
 /// One search for things to borrow, goods, services and recycling. It opens without a login.
+/// The browser requests the four services in parallel, so no search service or shared index is needed.
 import { redraw, html, icon, live, nothing } from '../../shared/render.js';
 import { helpLink } from '../../shared/help.js';
 import { lazyView } from '../../shared/lazy.js';

@@ -1,4 +1,5 @@
 /// Guesses the kind of goods from an item's name and category. No picture is better than a wrong one.
+/// The guess is not stored, so past orders get pictures too, and an item's `picture` stays what a client wrote.
 
 /**
  * Words by picture, separated by white space. A picture is `shape/colour`, or `shape` if the goods come in any colour,

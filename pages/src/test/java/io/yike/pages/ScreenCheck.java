@@ -19,6 +19,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Builds the script that checks the layout of every screen in a browser window. The script writes each fault to the
 /// console as an error, which makes it one of [Browsers#complaints].
+///
+/// It compares no stored screenshots. They would need a review after every change of a text, and differ with the data,
+/// the time and the machine's fonts.
 final class ScreenCheck {
 
     /// This class also runs in `checks/platform-tests`, one folder further down.

@@ -15,6 +15,9 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Links a facility's record to the account of a resident who has verified its phone number and knows its name. The
 /// number alone is not enough, because it may be mistyped or have a new owner.
+///
+/// Lookups go only from an account to its verified number. If a typed number found an account, any keeper could learn
+/// who has one, and could block it with an overdue loan.
 @Component
 public class LinkBorrower {
 

@@ -22,6 +22,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// Publishes `FacilityListed` a few seconds after a facility changes, and once for facilities that an earlier release
 /// did not publish.
+///
+/// Stalls and care slots are left out, because they must not count towards a circle's grade.
 @Component
 class PublishFacilityListings {
 

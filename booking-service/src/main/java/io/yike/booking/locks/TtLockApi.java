@@ -30,6 +30,8 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// The source is TTLock's documentation (euopen.ttlock.com): access token, error codes, unlock, and adding,
 /// listing and deleting passcodes. `keyboardPwd/change` is not needed, because a changed booking gets a new code.
+///
+/// TTLock has no idempotency key, so a passcode is looked up by its reference before each change.
 final class TtLockApi implements LockApi {
 
     /// The value of `addType` and `deleteType` that changes the lock itself. The default, 1, changes only the

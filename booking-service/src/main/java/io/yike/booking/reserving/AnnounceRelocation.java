@@ -12,6 +12,8 @@ import org.springframework.stereotype.Component;
 
 /// Treats a facility's move as a change of each booking whose resident still has to go there: to begin it, or to
 /// return a loan. A visit takes place at home, and is not affected.
+///
+/// The event has `newPlace` instead of a new `reason`, which an older consumer would announce as a new time.
 @Component
 class AnnounceRelocation implements Relocations {
 

@@ -29,6 +29,8 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Books a recurring time. Each occurrence is checked separately: available ones are confirmed, and the others are
 /// reported with their refusal.
+///
+/// Each date has its own booking and payments, so that it is cancelled and refunded by itself.
 @Component
 public class BookSeries {
 

@@ -35,6 +35,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Gives visits to another home service of their facility. They keep their time, address, price and payments.
+///
+/// A named worker is a service with one unit. Bookings are not pinned to units, because free times are exact only while
+/// units are interchangeable.
 @Component
 public class SendSubstitute {
 

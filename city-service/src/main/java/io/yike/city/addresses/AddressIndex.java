@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// 3. [NumberSearch] looks up the number beside that part among the houses of the best sites.
 /// 4. If that finds no house, steps 2 and 3 are repeated for other [WordOrders].
 /// 5. [NumberedNames] adds the buildings whose short name was typed whole.
+///
+/// A text index of whole addresses would treat number 12 as a typo for 13, and a geocoder would be one more server.
 public final class AddressIndex {
 
     /// Reverse geocoding returns places up to this distance.

@@ -4,6 +4,9 @@ import java.util.List;
 
 /// What an OpenStreetMap extract says about where a city's people live.
 ///
+/// An estimate uses either the buildings or the streets. No data says how many people a metre of street holds compared
+/// with a square metre of floor.
+///
 /// @param buildings the buildings that may be homes
 /// @param streets the residential streets, in short pieces that weigh their length in metres
 /// @param emptyStreets the stretches of these streets that have no building nearby, longest first

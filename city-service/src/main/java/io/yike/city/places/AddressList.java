@@ -14,6 +14,8 @@ import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Stores the city's own list of estates, buildings and houses.
+///
+/// An import replaces the whole list, because its rows have no ids.
 @Repository
 class AddressList {
 

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The city's standards for its circles. The JSON form is the same as in the API contract.
 ///
+/// The pairs of larger and smaller categories are fixed in the code, so they apply to every stored rulebook. A pair
+/// counts only if the larger outlet sells the smaller one's everyday goods to anyone who walks in.
+///
 /// @param grades from the lowest to the highest
 /// @param ordersShare the share of a site study's weight that unmet demand has; the population has the rest
 /// @param area the city's bounding box; null if it is not set

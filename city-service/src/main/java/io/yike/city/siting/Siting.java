@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
 /// [SwapSearch] finds a first solution, and [BranchAndBound] improves it and computes an upper bound. Most problems of
 /// a city's size are solved to proven optimality. Among solutions with equal coverage, one with short walks is
 /// preferred.
+///
+/// A greedy choice misses the optimum. An exact solver such as HiGHS needs native code for each platform, and its
+/// result is poor if it is stopped early.
 public final class Siting {
 
     /// The distance for an uncovered point, longer than any real walk.

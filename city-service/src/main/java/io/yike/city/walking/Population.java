@@ -16,6 +16,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Stores the population of each map cell.
+///
+/// An estimate is stored like an import, so coverage, studies and circles treat both alike.
 @Repository
 public class Population {
 

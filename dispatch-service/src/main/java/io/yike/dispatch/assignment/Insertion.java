@@ -6,6 +6,9 @@ package io.yike.dispatch.assignment;
 /// This is the neighbourhood of the classical insertion heuristics for pickup and delivery with time windows (J.-J.
 /// Jaw, A. Odoni, H. Psaraftis, N. Wilson, "A heuristic algorithm for the multi-vehicle advance request dial-a-ride
 /// problem with time windows", Transportation Research B 20 (3), 1986).
+///
+/// Reordering all stops would change a courier's instructions with every plan. Bundling deliveries before a courier is
+/// chosen could not extend a running trip.
 final class Insertion {
 
     static final int NO_COURIER = BatchModel.NO_COURIER;

@@ -8,6 +8,9 @@ import org.springframework.stereotype.Repository;
 
 /// Stores placeholder couriers, each of which stands for a store that carries one delivery itself. A placeholder has
 /// one slot and no shift, and appears in no list of couriers.
+///
+/// It exists so that the rules for couriers also apply to a store. A delivery occupies only one slot, so a courier and
+/// the store cannot both carry it.
 @Repository
 public class Placeholders {
 

@@ -5,6 +5,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /// The logo's two PNG images, in Base64.
+///
+/// The operator's browser draws them, so that no server decodes an upload.
 public record Logo(String mark, String appIcon) {
 
     private static final int MARK_PIXELS = 192;

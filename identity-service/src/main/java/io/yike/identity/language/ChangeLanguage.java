@@ -14,6 +14,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Adds and removes uploaded texts, and publishes the word lists when they change.
+///
+/// The word lists travel in an event, because they must apply while this service is unavailable.
 @Service
 @Transactional
 public class ChangeLanguage {

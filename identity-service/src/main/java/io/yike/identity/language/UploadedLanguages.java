@@ -14,6 +14,9 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Stores the uploaded texts, and keeps a copy in memory. The copy follows another instance's upload within 2 s.
+///
+/// An upload merges by key. It cannot delete a single text, because an older file with empty lines would delete other
+/// people's work.
 @Component
 public class UploadedLanguages {
 

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A Redis server for a test. It listens on 127.0.0.1, asks for no password, and keeps no data.
+///
+/// A city may have Redis 6.2, which is older than this one. Use only commands that 6.2 has.
 public final class TemporaryRedis implements AutoCloseable {
 
     /// The number of logical databases.

@@ -21,6 +21,8 @@ import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 
 /// Reads an `.xlsx` file with POI's streaming reader.
+///
+/// fastexcel-reader is smaller than POI, but its version 0.20.2 cannot read some real workbooks.
 final class XlsxFile {
 
     /// The memory of a shared string beside its characters.

@@ -23,6 +23,9 @@ import org.springframework.stereotype.Component;
 
 /// Creates and verifies tracking links. A token is the order's id and a 128-bit signature of it, so an order stores
 /// nothing for its link.
+///
+/// A random token would need a column and an index on the busiest write. A single link cannot be revoked: replacing the
+/// key in `tracking_key` and restarting the service revokes all of them.
 @Component
 public class TrackingLinks {
 

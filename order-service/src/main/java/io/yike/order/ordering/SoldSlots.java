@@ -10,6 +10,9 @@ import org.springframework.stereotype.Repository;
 
 /// Counts the orders that are sold for a store's time slot. store-service counts them too, to list free slots, but only
 /// after their events have arrived.
+///
+/// A slot's capacity is checked only when an order is sold. An order that another store gives up may exceed it, because
+/// that does less harm than a paid order that fails.
 @Repository
 class SoldSlots {
 

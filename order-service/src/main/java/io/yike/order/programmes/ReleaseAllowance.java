@@ -17,6 +17,8 @@ import org.springframework.stereotype.Component;
 
 /// Gives back the part of an allowance that an ended order has not used. The subsidy that stays used is read
 /// from the ledger, so it always equals what the office pays.
+///
+/// An uncollected meal uses the subsidy until it is restocked, or members could have meals cooked without limit.
 @Component
 class ReleaseAllowance implements OrderListener {
 

@@ -16,6 +16,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Takes a member's subsidy off one new order, and counts the order against the member's allowance.
+///
+/// A subsidy is a discount that the office pays afterwards. It is not a prepaid balance, which members would lose when
+/// a canteen closes.
 final class UseAllowance implements OrderOption {
 
     /// What [#adjust] granted, and the basket before the subsidy.

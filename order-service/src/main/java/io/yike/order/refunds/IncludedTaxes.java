@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 
 /// Computes the tax that the goods of an order include. It starts from what the buyer was charged for each line, which
 /// is already net of discounts and subsidies. Amounts are in minor units.
+///
+/// Prices include tax, so no amount and no ledger entry depends on a rate.
 final class IncludedTaxes {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);

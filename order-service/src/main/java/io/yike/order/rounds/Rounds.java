@@ -27,6 +27,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Stores rounds and the orders that joined them. The counts are always read from the orders.
+///
+/// A cancellation does not write the round's row, so no transaction locks an order and then its round.
 @Repository
 public class Rounds {
 

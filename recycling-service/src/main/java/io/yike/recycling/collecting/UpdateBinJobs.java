@@ -36,6 +36,8 @@ import org.springframework.stereotype.Component;
 /// as many as one vehicle can take. The bins of a job stay as they are once its crew has set out for it.
 ///
 /// The caller holds the lock for creating jobs. Each method returns the crews whose routes changed.
+///
+/// A false reading therefore leaves no job behind. Waiting for a second reading instead would let paper bins overflow.
 @Component
 class UpdateBinJobs {
 

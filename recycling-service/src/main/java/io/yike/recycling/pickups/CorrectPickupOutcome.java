@@ -24,6 +24,9 @@ import org.springframework.transaction.annotation.Transactional;
 /// Replaces the outcome of a pickup that has ended. The resident gets back what was charged too much, and is never
 /// charged more afterwards: only cash that the crew took is added. The final state stays, so items that were collected
 /// after all are recorded on a new pickup.
+///
+/// Clients have seen that state, and custody entries are hashed. The ledger and the chain of custody therefore get
+/// reversing entries, and nothing in them is edited.
 @Component
 public class CorrectPickupOutcome {
 

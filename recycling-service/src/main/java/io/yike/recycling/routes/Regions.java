@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /// A day that is too large is halved until each part fits. Each half gets half of each kind of vehicle, with the jobs
 /// that they already have, and as many of the other jobs as suits their shifts. The borders are drawn anew for
 /// each plan. Planned jobs change their vehicle only through [FreeCrews].
+///
+/// The table of travel times grows with the square of the places. Computing each pair on demand instead would make the
+/// search many times slower, also for small cities.
 public final class Regions {
 
     private static final int MAX_JOBS_PER_PLACE = 3;

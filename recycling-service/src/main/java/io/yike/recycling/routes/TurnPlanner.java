@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /// part of its search: a day's first turn starts at the depot, and its last may end at another plant nearer to the
 /// depot, which avoids empty driving. The depot and the last plant are chosen before the search, from the cost of the
 /// savings plan's turns in those positions.
+///
+/// If the search modelled whole days, each insertion would have to check all later loads. Only `./yike bench routes`
+/// uses this planner. The service uses [DayPlanner], because turns have no materials, volumes or time windows, and
+/// cannot start from a running day.
 public final class TurnPlanner {
 
     /// The share of a shift that turns can be expected to fill.

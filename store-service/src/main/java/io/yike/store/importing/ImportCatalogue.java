@@ -12,6 +12,8 @@ import org.springframework.stereotype.Service;
 
 /// Imports a chain's catalogue as one import for each store. Each has its own idempotency key, made from the request's,
 /// so a repeated request skips the finished stores and restarts the interrupted one.
+///
+/// No master catalogue is stored, because items, stock, reservations and the search index belong to single stores.
 @Service
 public class ImportCatalogue {
 

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A mark is added only where neither the item nor its category has the licence. It then stays through later updates,
 /// because a shorter name does not turn beer into water. A [Review] removes it, and keeps it from returning.
+///
+/// A suspect item is marked and not refused, because a refusal would stop a till's whole update.
 final class ItemScreening {
 
     private final Supplier<StoreRules> rules;

@@ -13,6 +13,9 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Sets and ends the special prices of items.
+///
+/// A special price is stored as the price that buyers pay, and a deadline restores the regular one. Ranking, quotes and
+/// offers therefore read one price per item.
 @Service
 @Transactional
 public class SetSpecialPrice {

@@ -5,6 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The stores that a search considers. No other store appears in its result, not even as skipped.
+///
+/// Each leaf applies the scope before any visitor sees a store. Candidates, refusal reasons, missing items and time
+/// slots come from different walks of the tree, so a filter in one of them would leave the others open.
 public sealed interface StoreScope {
 
     StoreScope PUBLIC = new Public();

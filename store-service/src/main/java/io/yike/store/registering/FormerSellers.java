@@ -10,6 +10,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Keeps the seller details that stores had earlier, so that an order keeps its seller when its store changes hands.
+///
+/// Copying the seller into each new order would not help the orders that are already stored.
 @Repository
 public class FormerSellers {
 

@@ -12,6 +12,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Records and announces that the owner of a store has left.
+///
+/// Each consumer removes only what existed at the event's time, so a late event spares the new owner's connections.
 @Component
 class OwnerDepartures {
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides the conditions for selling an item. Every way of selling asks this class when it reads the item, so
 /// it makes no difference how or when the item was entered.
+///
+/// An age limit is separate from a licence, because countries differ in which goods need a licence. A store's answer
+/// for a category can only add restrictions.
 public final class RestrictionRules {
 
     /// The licences, most strictly regulated first. A category with several matches, such as "Wine and tobacco",

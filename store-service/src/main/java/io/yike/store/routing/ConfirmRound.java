@@ -10,6 +10,9 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Confirms a group-buying round that reached its minimum, so that the store accepts its orders, each in its own
 /// transaction.
+///
+/// Until then the orders are only held. They must be free to cancel, and an accepted order has a number, a code, a
+/// delivery and a cancellation fee.
 @Service
 @Transactional
 public class ConfirmRound {

@@ -19,6 +19,9 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Gives a store whose page is closed the time to open an alert. Repeating it has no further effect.
+///
+/// webhook-service requests this, because only it has the state of the store's alerts. Routing therefore waits for no
+/// other service.
 @Service
 @Transactional
 public class ExtendOffer {

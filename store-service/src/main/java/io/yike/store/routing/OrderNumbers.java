@@ -8,6 +8,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Issues the short numbers of orders. A number is rolled back with its acceptance, so there are no gaps.
+///
+/// This service issues them, because the store prints its ticket from the response to the acceptance.
 @Repository
 class OrderNumbers {
 

@@ -29,6 +29,9 @@ import org.springframework.web.client.HttpClientErrorException;
 
 /// Sends each due announcement to its audience, a page at a time and at a limited rate. It has its own loop, so that
 /// no order's notification waits behind 100,000 announcements.
+///
+/// It stores the last user id instead of a notification for each person, so the work of a step does not depend on the
+/// size of the audience.
 @Component
 public class AnnouncementSteps implements SmartLifecycle {
 

@@ -24,6 +24,8 @@ import org.springframework.stereotype.Component;
 
 /// Sends a test to every recipient of a party's alerts, and waits for the providers' responses. Unlike a real alert,
 /// it does not stop at a person's first channel that works.
+///
+/// It uses the provider's template of the real alert, so it finds a rejected template and needs no further approval.
 @Component
 class SendTestAlert {
 

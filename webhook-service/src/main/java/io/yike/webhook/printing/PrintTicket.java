@@ -25,6 +25,9 @@ import org.springframework.web.client.HttpClientErrorException;
 
 /// Runs one step of a print job, outside any transaction: it sends the ticket, checks whether it has printed, or
 /// withdraws it from the provider's queue once it is outdated. If its order has only changed, it is written again.
+///
+/// Each step reads the order again and compares a digest of the text. The sequence of events therefore does not matter,
+/// and no kind of change needs an event of its own.
 @Component
 class PrintTicket {
 

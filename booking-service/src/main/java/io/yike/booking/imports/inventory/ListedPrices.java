@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the prices of a list, after asking what its price column means.
+///
+/// It asks because most prices in inventories are replacement costs.
 final class ListedPrices {
 
     private static final BigDecimal HIGHEST = BigDecimal.valueOf(100_000_000);

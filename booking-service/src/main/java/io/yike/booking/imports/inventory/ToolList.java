@@ -39,6 +39,8 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Imports tools with their units, labels and categories.
+///
+/// A row whose label belongs to another tool is skipped, because moving the unit would change what residents booked.
 @Component
 class ToolList implements ListKind {
 

@@ -30,6 +30,9 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Records a worker's steps of a visit: the departure, and then the arrival or the resident's absence. Each step
 /// returns empty if the booking is not a visit, or its visit is deleted.
+///
+/// There is no code for finishing a visit. A worker in the home could demand it, and a withheld code would need a
+/// dispute process.
 @Component
 public class AttendVisit {
 

@@ -44,6 +44,9 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Corrects a step that staff or a deadline recorded. A refused correction may have changed rows, so the caller must
 /// roll its transaction back.
+///
+/// A correction adds no state, because released clients know a closed set of states and treat `completed` and
+/// `cancelled` as final.
 @Component
 public class CorrectBooking {
 

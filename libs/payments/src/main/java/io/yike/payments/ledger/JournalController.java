@@ -27,6 +27,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The operator's API for this service's journal. The API calls a [Journal] a posting.
+///
+/// The operator's page merges the journals of all services, and adds names and headings. No service could do that
+/// alone: the ledgers store only ids, and only the web apps have every language.
 @RestController
 public class JournalController implements JournalApi {
 

@@ -20,6 +20,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 ///
 /// A checkout has one deduction, after its subject has ended. Whatever exceeds the debt, then or later, is returned.
 /// What the provider does not move stays in the payee's account in the ledger.
+///
+/// The provider's own refund of a fee cannot do this: Stripe fixes the fee with the payment, and refunds it only in
+/// proportion.
 public final class Deductions {
 
     /// WeChat Pay shares a payment only after a minute. By then, the refund of any rest has left the frozen funds.

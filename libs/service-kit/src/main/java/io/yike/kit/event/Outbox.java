@@ -24,6 +24,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /// at most a day. One trace therefore follows an order from placement, through the store's acceptance and
 /// the courier's tasks, to delivery. The store's and courier's requests have their own traces, whose spans
 /// are tagged with the story.
+///
+/// Clients do not pass the story in `traceparent`, because they could then join any trace.
 public final class Outbox {
 
     private static final Duration STORY_LIFETIME = Duration.ofDays(1);

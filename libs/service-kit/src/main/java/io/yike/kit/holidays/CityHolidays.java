@@ -16,6 +16,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// A service's copy of the city's holidays, in its table `city_holidays`. The service declares this bean and its
 /// [#handler], and consumes `holidays.changed.v1`.
+///
+/// city-service owns the list. Each service keeps a copy, so that an order needs no further call.
 public final class CityHolidays {
 
     private static final Pattern BETWEEN_DATES = Pattern.compile("[{},]");

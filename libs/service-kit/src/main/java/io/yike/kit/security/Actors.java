@@ -8,6 +8,9 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /// Finds an event's actor: the role, never the person, whose action caused it.
+///
+/// The actor is an attribute of the envelope. A field in each event's schema would need an edit of every producer, and
+/// could be forgotten.
 public final class Actors {
 
     /// Passes the actor on in a call between services. It counts only with a service's token.

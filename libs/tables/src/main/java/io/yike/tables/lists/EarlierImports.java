@@ -31,6 +31,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// keyed hashes are stored. Not thread-safe.
 ///
 /// A row's key is the text by which the same row is recognised in the next file.
+///
+/// The key of the hashes is in the service's database. A key from the settings would be lost whenever secrets are
+/// rotated, and every erased person would then return.
 public final class EarlierImports {
 
     /// The question about records that no import has set.

@@ -20,6 +20,8 @@ import org.locationtech.proj4j.Proj4jException;
 import org.locationtech.proj4j.ProjCoordinate;
 
 /// A projected coordinate system, whose coordinates are metres east and north. Not thread-safe.
+///
+/// The parameters are in `grids.txt`. The EPSG database is not used, because its licence restricts redistribution.
 final class Grid {
 
     private static final Map<String, Map<String, List<String>>> WORDS = WordFile.read(Grid.class, "grids.txt");

@@ -12,6 +12,9 @@ import java.util.Map;
 /// Each line keeps the rate of discount that it was placed with. Fewer pieces, a lighter weight, a lower price and a
 /// cheaper substitute therefore lower the buyer's and the coupon's part alike. No piece costs more than when it was
 /// ordered, and the campaign's minimum is not checked again.
+///
+/// If the order kept its whole discount, as under a programme, a buyer and a store could shrink a bag to the voucher's
+/// value.
 final class CouponPrices {
 
     private CouponPrices() {}

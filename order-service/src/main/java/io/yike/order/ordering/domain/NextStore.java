@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// A store that had all the goods of an order when it ended unfulfilled. It has reserved nothing: only a new order of
 /// the buyer goes there.
 ///
+/// Raising the price of the open order instead would need a waiting state, a second payment, and stock held for an
+/// absent buyer.
+///
 /// @param unitPrices the store's price for each line, in the order of the lines
 /// @param priceDifference how much more it costs than the order allowed; null if no more, or if that is not known
 /// @param except the stores that have not accepted these goods

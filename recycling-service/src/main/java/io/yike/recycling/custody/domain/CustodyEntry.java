@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// One hand-over of material. Loads are merged and split, so its parents are all entries from which the goods may have
 /// come.
 ///
+/// An older entry that hashed a typed reason is redacted instead of hashed again, which would invalidate every later
+/// entry and certificate.
+///
 /// @param item the description of a pickup's item; null for bulk material
 /// @param pickupId the pickup that the item belongs to
 /// @param reason why goods were refused or an entry was reversed

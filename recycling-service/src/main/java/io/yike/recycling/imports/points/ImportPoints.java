@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Imports recycling points with their bins and sensors. It adds and updates, and retires nothing.
+///
+/// It assumes no answer to an open question, because a wrong default sends trucks, or sends none.
 @Component
 public class ImportPoints {
 

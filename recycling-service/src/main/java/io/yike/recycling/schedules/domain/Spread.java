@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Spreads the bins of one material over the working days, in equal and compact groups. A bin that has fitting days
 /// keeps them. Bins at one place with one schedule get the same days.
+///
+/// The days are fixed, and a late visit does not move them. If a bin were due some days after its last visit, weekends
+/// and delays would push more and more bins onto the same days.
 public final class Spread {
 
     /// A group takes a new neighbour until it has this much of an equal share.

@@ -14,6 +14,9 @@ import org.springframework.web.bind.annotation.RestController;
 /// Serves RabbitMQ's HTTP authentication backend, so that each sensor network is a broker account: its ID
 /// is the user name, and its secret the password. It may only publish to its own topics. The gateway does
 /// not route this path.
+///
+/// Accounts that were stored in RabbitMQ would have to follow every change of a network, and would be missing from
+/// backups.
 @RestController
 @ConditionalOnExpression(MqttSettings.IS_ON)
 class BrokerAuthController {

@@ -16,6 +16,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// Parses a batch of readings with a streaming parser. Most bridge messages hold one reading, so parsing is nearly all
 /// their cost, and the generated types with validation take several times as long. `BatchReaderTest` checks that both
 /// accept the same input.
+///
+/// A change of the schema also needs a change here. HTTP keeps the generated types, because its batches are long and
+/// its errors name fields.
 final class BatchReader {
 
     private static final int MAX_READINGS = 5000;

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Finds the column of the selling price, and asks if several could be it.
+///
+/// The larger of two unnamed columns is not taken for the price, because it may be a list price beside the real one.
 record PriceChoice(ListSheet sheet, ImportOptions terms, FileQuestions questions) {
 
     /// Adds the price's columns to the places of the fields.

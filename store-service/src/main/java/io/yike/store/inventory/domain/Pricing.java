@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// An item's special price, and the earlier prices that decide which price may be struck out. Amounts are in minor
 /// units. The regular price belongs to the item's [Description], so the methods take it as an argument.
 ///
+/// A single lowest price that every rise renews would never expire for goods whose price changes daily, so several
+/// earlier prices are kept.
+///
 /// @param loweredAt when the price that buyers pay last fell; null if it has risen since
 /// @param past the earlier prices that can still be the lowest of 30 days, oldest and lowest first
 public record Pricing(@Nullable Special special, @Nullable Instant loweredAt, List<PastPrice> past) {

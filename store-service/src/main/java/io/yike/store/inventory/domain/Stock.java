@@ -5,6 +5,8 @@ package io.yike.store.inventory.domain;
 /// The store's count is `onHand − shortage`. If accepted orders need more than was counted, `onHand` stays at
 /// `reserved` and the difference is the shortage, until a receipt, a count or the end of an order clears it.
 ///
+/// An uncounted item has a number too, because ranking, the database's constraints and released clients need one.
+///
 /// @param onHand never below `reserved`
 /// @param shortage above 0 only while `onHand` equals `reserved`
 /// @param uncounted whether the store does not count the item; `onHand` is then a large figure that sales do not lower

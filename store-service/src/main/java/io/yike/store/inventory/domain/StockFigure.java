@@ -5,6 +5,10 @@ import java.time.Instant;
 
 /// A stock figure for one item, and the rule that turns it into the item's stock.
 ///
+/// A till's figure is not a count: it may lack Yike's orders, and still includes goods that a clerk could not find. One
+/// figure cannot show whether the till's sales came before or after a clerk's count, so the count's difference is
+/// offset against the till's next change in the same direction.
+///
 /// @param amount in pieces or grams, including reserved goods
 /// @param at when the figure was true
 public record StockFigure(int amount, Instant at, StockSource source) {

@@ -5,6 +5,9 @@ import java.time.Instant;
 
 /// A till's last request to the API.
 ///
+/// The age of the last stock figure cannot show that a till has stopped, because a connector sends only what has
+/// changed. The expected pause is derived from the requests, so a till need not declare it.
+///
 /// @param regularSince the start of the requests that led up to it without a long pause
 public record TillContact(Instant at, Instant regularSince) {
 

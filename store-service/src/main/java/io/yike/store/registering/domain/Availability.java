@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Whether a store takes orders, as set by the store. Its opening hours apply separately.
 ///
+/// No deadline or event marks an unattended store as offline: readers compare `pausedAfter` with the clock. The
+/// standing is not a further state, because released clients know a closed list of states.
+///
 /// @param until when it returns to [State#OPEN] automatically; null if it stays until the store changes it
 /// @param since when the store set the state
 /// @param pausedAfter when the last heartbeat of an unattended store expires; null if there was none
