@@ -15,6 +15,10 @@ import java.util.Set;
 import java.util.UUID;
 
 /// Finds the rows of a file whose item number the store has used for other goods until now.
+///
+/// An item starts again if it gets an unrelated name, and also another barcode, twice or half the price, or its old
+/// name goes to another number. With weaker evidence it may only be renamed, so it keeps its licence, category and
+/// stock.
 final class ReusedNumbers {
 
     /// A price that changes by this factor is not that of the same goods.
