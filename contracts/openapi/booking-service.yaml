@@ -489,7 +489,7 @@ paths:
 
         A dry run returns the `questions` that the file leaves open. Each names the query parameter that takes its answer. An import without a needed answer fails with 400, and lists the options.
 
-        - `tools`: a row is one unit, or has a quantity. Rows with the same name, ignoring case, form one tool. A unit is found again by its label, and units without one are numbered. A status applies only to new units. A new tool without loan days in the file gets the facility's `loanDefaults`.
+        - `tools`: a row is one unit, or has a quantity. Rows with the same name, ignoring case, form one tool. A unit is found again by its label, and units without one are numbered. The label `B` with the quantity 3 gives `B`, `B-2` and `B-3`. A status applies only to new units. A new tool without loan days in the file gets the facility's `loanDefaults`.
         - `rooms`: a room is found again by its name. A row may give its capacity, its price and the room that it is a part of.
         - `borrowers`: a borrower is found again by member number, or else by name and phone number. Groups are added. No other column is stored, and no number is looked up among accounts.
         - `loans`: a row has a unit's label, its borrower, and its first and due day. It is recorded as a loan that began earlier, and an unknown borrower is added. Returned loans are skipped, and running ones stay as they are.
@@ -2172,6 +2172,8 @@ paths:
       summary: Correct what was recorded for a booking
       description: |-
         The keeper or an operator corrects a step. The first record stays, the correction is stored with its actor and note, and the resident is notified. An undo also restores what the step changed: the quantity and its fee, or the condition of a unit. A completed booking stays completed: `undo_return` then creates a free booking that continues it, and returns that one.
+
+        `undo_hand_out` is refused while another booking has a unit that was left out of the hand-out.
       parameters:
         - {$ref: 'common.yaml#/components/parameters/IdempotencyKey'}
       requestBody:

@@ -957,6 +957,9 @@ paths:
       summary: Set an item's special price
       description: |-
         Buyers pay the special price from now until `until`. It replaces the item's current special price. Existing quotes and held goods keep their price. `setItem` and imports change only the regular price; a regular price at or below the special price ends it, and so does a change of the unit. The request is idempotent.
+
+        Lowering or extending a running special price keeps its `formerPrice`, if it ends within 31 days of its start.
+        Raising it removes `formerPrice`, because buyers have just paid less.
       requestBody:
         required: true
         content:
