@@ -16,6 +16,7 @@ public record UnitChoices(Map<String, Integer> gramsByText, boolean countersUse1
 
     static final UnitChoices NONE = new UnitChoices(Map.of(), false);
 
+    /// Here `100 g` means "by weight", unless the row has a size or a manufacturer's barcode. Elsewhere it is a packet.
     private static final Set<String> COUNTRIES_WITH_100_GRAMS = Set.of("DE", "AT", "CH");
     private static final Pattern PAIR = Pattern.compile("([0-9]{1,6}):(.*\\S.*)");
 
