@@ -24,7 +24,21 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "chaos",
-        description = "Injects faults under load, then checks the invariants. The exit code is 0 only if all hold.")
+        description = "Injects faults under load, then checks the invariants. The exit code is 0 only if all hold.",
+        footer = {
+            "",
+            "A run of two minutes or more is paced. The next kill or outage waits until",
+            "every part is healthy and 20 more orders are confirmed, or fewer at a low",
+            "rate. If a recovery takes more than three minutes, the run fails. A shorter",
+            "run kills every part in the first two thirds of its time.",
+            "",
+            "The run needs one confirmed order for each second, but at most 300. Below one",
+            "order per second, the number shrinks with the rate. A run under two minutes",
+            "needs half as many.",
+            "",
+            "A data folder keeps the seed of its demo city, so give another seed its own",
+            "folder with --data."
+        })
 public final class ChaosCommand implements AddedCommand {
 
     private static final Duration USUAL_TIME = Duration.ofMinutes(5);

@@ -6,7 +6,14 @@ import io.yike.drills.drill.RabbitCluster.Queue;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-@Command(name = "broker-node", description = "Kills the leader of order-service's queue, one of three RabbitMQ nodes.")
+@Command(
+        name = "broker-node",
+        description = "Kills the leader of order-service's queue, one of three RabbitMQ nodes.",
+        footer = {
+            "",
+            "The drill first checks that all three nodes hold every durable queue. No order",
+            "may fail, one must be delivered, and every event must arrive."
+        })
 final class BrokerNode extends Drill {
 
     private static final String ORDER_QUEUE = "yike.events.order-service";

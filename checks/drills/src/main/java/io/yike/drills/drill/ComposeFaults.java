@@ -18,7 +18,24 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "compose",
-        description = "Upgrades a city in Docker Compose, breaks its network and containers, and restores a backup.")
+        description = "Upgrades a city in Docker Compose, breaks its network and containers, and restores a backup.",
+        footer = {
+            "",
+            "No request may fail after its retries, and no container of this release may",
+            "crash. The clients pause during the first three steps.",
+            "",
+            "upgrade  The city is stopped, and this release starts on the last release's",
+            "         .env and volumes.",
+            "restart  The Docker engine restarts, and PostgreSQL comes back last.",
+            "restore  After a backup, the volumes, the map and .env are deleted and",
+            "         restored.",
+            "cut      store-service has no network for a minute.",
+            "swap     Running containers swap addresses. The goal is that every caller",
+            "         follows within 10 s.",
+            "kill     Each container is killed and started in turn.",
+            "",
+            "Without the step upgrade, the drill installs this release."
+        })
 final class ComposeFaults extends ContainerDrill {
 
     private static final List<String> ENGINES = List.of("postgres", "rabbitmq", "redis");

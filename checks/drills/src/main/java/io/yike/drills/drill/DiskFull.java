@@ -29,7 +29,16 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Three faults in turn: PostgreSQL cannot extend its tables, it cannot write its WAL, and RabbitMQ raises
 /// its disk alarm.
-@Command(name = "disk-full", description = "Fills PostgreSQL's disk and raises RabbitMQ's disk alarm. Mounts a tmpfs.")
+@Command(
+        name = "disk-full",
+        description = "Fills PostgreSQL's disk and raises RabbitMQ's disk alarm. Mounts a tmpfs.",
+        footer = {
+            "",
+            "The drill fills PostgreSQL's disk for at least 20 s, exhausts the WAL, and",
+            "raises the alarm. Each must have the effect that docs/operate/backup.md",
+            "describes, with no failed request, dead letter, skipped deadline or payment",
+            "step, or service restart."
+        })
 final class DiskFull extends Drill {
 
     /// How long the disk stays full. It is longer than all retries of an event, so that wrongly counting the

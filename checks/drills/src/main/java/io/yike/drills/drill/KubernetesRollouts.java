@@ -14,7 +14,25 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-@Command(name = "kubernetes", description = "Installs the Helm chart, upgrades it, deletes pods, and rolls back.")
+@Command(
+        name = "kubernetes",
+        description = "Installs the Helm chart, upgrades it, deletes pods, and rolls back.",
+        footer = {
+            "",
+            "The chart runs with the trial's engines, under the restricted profile. The",
+            "gateway, order-, store- and dispatch-service have two replicas. No request may",
+            "fail after its retries, and no container of this release may crash.",
+            "",
+            "upgrade   `helm upgrade` from the last release's chart and images.",
+            "test      `helm test` passes, the map has streets, and RabbitMQ exports the",
+            "          metrics that the alerts use.",
+            "delete    One pod of each replicated service is deleted. Then the only pods of",
+            "          identity-, booking- and recycling-service are deleted, and then",
+            "          those of PostgreSQL, RabbitMQ and Redis.",
+            "rollback  `helm rollback` starts the last release on the migrated databases.",
+            "",
+            "Without the step upgrade, the drill installs this release."
+        })
 final class KubernetesRollouts extends ContainerDrill {
 
     private static final List<String> REPLICATED =

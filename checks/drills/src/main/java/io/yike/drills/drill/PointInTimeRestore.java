@@ -25,7 +25,20 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /// Follows "Restore to a point in time" of docs/operate/backup.md, with the real command.
-@Command(name = "point-in-time", description = "Restores PostgreSQL to a moment at which events were queued.")
+@Command(
+        name = "point-in-time",
+        description = "Restores PostgreSQL to a moment at which events were queued.",
+        footer = {
+            "",
+            "The drill accepts 20 more orders after that moment, restores it, and runs",
+            "`yike after-restore`. Earlier orders and the waiting events must survive. The",
+            "later orders are given up on purpose, and do not count as lost.",
+            "",
+            "The report must list each hold and capture of a payment by token that the",
+            "restore has lost. Each later wallet payment must lie in the period that the",
+            "report tells you to look up at the provider. All invariants must hold, except",
+            "that those payments may differ from the provider's records."
+        })
 final class PointInTimeRestore extends Drill {
 
     private static final Duration WITHIN = Duration.ofMinutes(3);

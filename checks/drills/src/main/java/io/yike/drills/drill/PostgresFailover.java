@@ -10,7 +10,15 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "postgres-failover", description = "Stops the PostgreSQL primary and promotes its synchronous standby.")
+@Command(
+        name = "postgres-failover",
+        description = "Stops the PostgreSQL primary and promotes its synchronous standby.",
+        footer = {
+            "",
+            "The drill crashes the primary, and promotes the standby five seconds later.",
+            "The goal is to accept orders within 10 s of that. None may fail, and a new one",
+            "must be delivered."
+        })
 final class PostgresFailover extends Drill {
 
     private static final String PRIMARY = "postgresql";

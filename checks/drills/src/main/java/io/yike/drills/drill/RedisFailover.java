@@ -8,7 +8,15 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-@Command(name = "redis-failover", description = "Kills the Redis primary while people log in. Sentinel replaces it.")
+@Command(
+        name = "redis-failover",
+        description = "Kills the Redis primary while people log in. Sentinel replaces it.",
+        footer = {
+            "",
+            "The services use a Redis primary, two replicas and three Sentinels. Confirmed",
+            "sessions and couriers' positions must survive, and no order may fail. Logins",
+            "that fail during the failover are counted, but do not fail the drill."
+        })
 final class RedisFailover extends Drill {
 
     /// dispatch-service's sorted set of couriers, by the time of their last position.

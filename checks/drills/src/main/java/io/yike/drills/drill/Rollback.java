@@ -21,7 +21,12 @@ import picocli.CommandLine.Command;
 @Command(
         name = "rollback",
         description =
-                "Upgrades to a next release with migrations and a new event type, rolls back, and upgrades again.")
+                "Upgrades to a next release with migrations and a new event type, rolls back, and upgrades again.",
+        footer = {
+            "",
+            "The drill makes up the next release from this one. No request may fail, and",
+            "each event of the new type must be applied exactly once."
+        })
 final class Rollback extends Drill {
 
     private static final int CURRENT_RELEASE = 0;

@@ -23,7 +23,17 @@ import tools.jackson.databind.JsonNode;
 /// Upgrades from the last release, with both releases of one service serving at a time, and then returns to it.
 @Command(
         name = "upgrade",
-        description = "Upgrades from the last release one service at a time, and rolls back, without downtime.")
+        description = "Upgrades from the last release one service at a time, and rolls back, without downtime.",
+        footer = {
+            "",
+            "Both releases of each service serve side by side. The last release's own demo",
+            "city creates the data and places the orders, so the drill also shows that its",
+            "clients keep working, apart from the changelog's steps. Then each service",
+            "returns to the last release, which must serve from the migrated databases. No",
+            "request may fail.",
+            "",
+            "The first run builds the commit in .ci/last-release, which takes minutes."
+        })
 final class RollingUpgrade extends Drill {
 
     /// The upgrade of one service.

@@ -35,7 +35,24 @@ import tools.jackson.databind.JsonNode;
 
 @Command(
         name = "serve",
-        description = "Starts `yike serve` from the package as a service, and kills each of its processes.")
+        description = "Starts `yike serve` from the package as a service, and kills each of its processes.",
+        footer = {
+            "",
+            "The drill installs a new city with the values of `yike init` and simulated",
+            "providers. It runs `serve` with its real JVM options, in an empty environment",
+            "with LANG=C. As root, it uses the user `nobody`, and on cgroup v1 a memory",
+            "limit of 2 GiB. Orders, payments and refunds run while it sends SIGKILL to:",
+            "",
+            "1. The services, PostgreSQL, Redis, the broker and RabbitMQ's port mapper, one",
+            "   at a time. `serve` must restart each.",
+            "2. The supervisor alone. Orders must go on, and the next `yike serve` must",
+            "   stop the orphaned processes.",
+            "3. All processes at once, as systemd does when the supervisor dies.",
+            "",
+            "No order may fail, one must be delivered afterwards, and each acknowledged",
+            "refund must be in the ledger once. At the end, SIGTERM must stop every",
+            "process."
+        })
 final class ServeCrashes extends Drill {
 
     /// The memory of a district's server in the install guide.

@@ -15,7 +15,19 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "two-instances",
-        description = "Keeps one of each service's two instances dead in turn, without a load balancer.")
+        description = "Keeps one of each service's two instances dead in turn, without a load balancer.",
+        footer = {
+            "",
+            "The clients use one gateway that stays up. From each kill until the instance",
+            "is healthy again, the goal is a gap of at most 5 s between accepted orders,",
+            "and between successful logins. No order may fail, and no session may be lost.",
+            "The pause between orders counts as a gap, so use a rate of at least 0.5.",
+            "",
+            "Caches could hide a dependence on the first identity-service. So at the end,",
+            "an order-service starts while that instance is dead, and must accept orders",
+            "alone. On Linux, the drill also prints the memory of all servers, as the sum",
+            "of their proportional set sizes."
+        })
 final class TwoInstances extends Drill {
 
     private static final Duration LONGEST_GAP = Duration.ofSeconds(5);

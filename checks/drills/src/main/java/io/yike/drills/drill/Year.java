@@ -27,7 +27,21 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-@Command(name = "year", description = "Fills a year of history, then times every list and the cost of an order.")
+@Command(
+        name = "year",
+        description = "Fills a year of history, then times every list and the cost of an order.",
+        footer = {
+            "",
+            "The drill measures the CPU time of 100 orders, adds the history, and measures",
+            "again. The time may grow by at most 20 %%, both in total and in PostgreSQL.",
+            "The drill then requests each list and search 100 times, with random filters",
+            "and cursors. The goal for each is a 99th percentile below 100 ms.",
+            "",
+            "The history consists of copied orders, without quotes, checkouts, refunds,",
+            "transfers, incidents or the webhook log. The invariants cover only live",
+            "orders, and --rate has no effect. fsync is off while lists are timed, because",
+            "first reads write pages. `drill all` uses 200,000 orders."
+        })
 final class Year extends Drill {
 
     private static final String POSTGRESQL = "postgresql";
