@@ -18,6 +18,8 @@ function defineWebPage(start) {
       },
 
       // The URL is the only way to send something to a web view. Its fragment reaches no server or log.
+      // A changed fragment is assumed to reload the page with its session storage, or to add a history entry.
+      // Tencent confirms neither, so login and payment are tested both ways.
       onShow() {
         const reply = takeReply();
         if (reply)

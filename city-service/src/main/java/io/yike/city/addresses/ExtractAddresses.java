@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads streets, house numbers, estates with their buildings, and named places from an OpenStreetMap
 /// extract.
+///
+/// A place is also found by its other names, such as `alt_name`, and by `name:LANG` in the city's languages.
 public final class ExtractAddresses {
 
     /// Reverse geocoding finds a street by points that are at most this far apart.

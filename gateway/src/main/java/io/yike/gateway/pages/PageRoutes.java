@@ -39,7 +39,7 @@ public class PageRoutes {
             + "form-action 'none'; frame-ancestors https://payapp.weixin.qq.com https://payapp.wechatpay.cn";
 
     /// The Content-Security-Policy addition for WeChat's built-in browser, which calls the WeChat app through
-    /// hidden frames with these URL schemes.
+    /// hidden frames with these URL schemes. No current text from Tencent confirms that a page needs nothing else.
     private static final String WECHAT_BRIDGE = "; frame-src weixin: weixinping: weixinpreinject:";
 
     /// The Content-Security-Policy: only photos and map tiles may come from other origins, and inline scripts and

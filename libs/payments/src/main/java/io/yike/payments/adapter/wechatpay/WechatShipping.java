@@ -18,6 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// A second report counts as the only allowed correction, so every report follows a query. The query also returns
 /// the payer's openid, which Yike therefore need not keep.
+///
+/// Three assumptions are unconfirmed. WeChat accepts bookings, recycling pickups and fees as virtual goods. It accepts
+/// the seller's name as the description of the goods. A service provider's own merchant id cannot be bound to a mini
+/// program whose trade WeChat manages.
 final class WechatShipping implements ShippingProvider {
 
     private static final String BASE = "/wxa/sec/order/";
