@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Lets a chain act as its stores. Only store-service has a store's chain, so its list is cached briefly: one
-/// page of sales makes dozens of requests.
+/// Lets a chain act as its stores. It reads them from store-service and not from listings, because a chain may use a
+/// store at once after registering it, and a joint settlement must cover exactly the present stores. The list is cached
+/// briefly: one page of sales makes dozens of requests.
 @Component
 public class ChainStores {
 

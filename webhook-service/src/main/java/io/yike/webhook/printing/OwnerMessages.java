@@ -4,7 +4,7 @@ import io.yike.contracts.event.OrganisationRetired;
 import io.yike.contracts.event.StoreOwnerLeft;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
-import io.yike.webhook.publishing.KnownParties;
+import io.yike.webhook.publishing.StoreChains;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.subscribing.ChangeEndpoint;
 import java.util.UUID;
@@ -31,13 +31,13 @@ class OwnerMessages {
 
     @Bean
     EventHandler<StoreOwnerLeft> ownerOnOwnerLeft(
-            ChangeEndpoint endpoints, ConnectPrinter printer, KnownParties knownParties) {
+            ChangeEndpoint endpoints, ConnectPrinter printer, StoreChains storeChains) {
         return EventHandler.of(StoreOwnerLeft.TYPE, StoreOwnerLeft.class, StoreOwnerLeft::storeId, event -> {
             endpoints.deleteCreatedUntil(
                     Party.store(event.data().storeId()), event.data().at());
             printer.disconnectFormerOwners(event.data().storeId(), event.data().at());
             if (!event.data().retired()) {
-                knownParties.recordHandover(event.data().storeId(), event.data().at());
+                storeChains.recordHandover(event.data().storeId(), event.data().at());
             }
             return EventOutcome.applied();
         });

@@ -15,8 +15,8 @@ import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
 import io.yike.messages.PrinterCallFailed;
 import io.yike.webhook.notifications.MessageTexts;
-import io.yike.webhook.publishing.KnownParties;
 import io.yike.webhook.publishing.PartyAccess;
+import io.yike.webhook.publishing.StoreChains;
 import io.yike.webhook.publishing.domain.Party;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ class PrintersController implements PrintersApi {
     private final ConnectPrinter connectPrinter;
     private final QueueTickets queue;
     private final TicketSources sources;
-    private final KnownParties knownParties;
+    private final StoreChains storeChains;
     private final MessageTexts texts;
     private final CurrentCaller currentCaller;
 
@@ -44,7 +44,7 @@ class PrintersController implements PrintersApi {
             ConnectPrinter connectPrinter,
             QueueTickets queue,
             TicketSources sources,
-            KnownParties knownParties,
+            StoreChains storeChains,
             MessageTexts texts,
             CurrentCaller currentCaller) {
         this.printers = printers;
@@ -52,7 +52,7 @@ class PrintersController implements PrintersApi {
         this.connectPrinter = connectPrinter;
         this.queue = queue;
         this.sources = sources;
-        this.knownParties = knownParties;
+        this.storeChains = storeChains;
         this.texts = texts;
         this.currentCaller = currentCaller;
     }
@@ -115,7 +115,7 @@ class PrintersController implements PrintersApi {
     private boolean mayCopy(UUID storeId, StoreOrder order) {
         return order.needs(TicketKind.COPY)
                 && (order.isBagInStore()
-                        || knownParties
+                        || storeChains
                                 .findHandover(storeId)
                                 .map(order::wasOfferedAfter)
                                 .orElse(true));

@@ -1,7 +1,6 @@
 package io.yike.webhook.publishing;
 
 import io.yike.contracts.event.SandboxTold;
-import io.yike.contracts.event.StoreListed;
 import io.yike.kit.event.BatchPreparation;
 import io.yike.kit.event.Event;
 import io.yike.kit.event.EventHandler;
@@ -95,19 +94,6 @@ class EventMessages {
                 knownParties.load(keys);
             }
         };
-    }
-
-    /// A listing is no public event. It names the chain that receives the store's events from then on.
-    @Bean
-    EventHandler<StoreListed> storeListed(KnownParties knownParties) {
-        return EventHandler.of(
-                StoreListed.TYPE,
-                StoreListed.class,
-                StoreListed::storeId,
-                event -> knownParties.putChainIfNewer(
-                                event.data().storeId(), event.data().chainId(), event.sequence())
-                        ? EventOutcome.applied()
-                        : EventOutcome.ignored("the listing is outdated"));
     }
 
     /// Only this service consumes a test order's events. They arrive wrapped, and are recorded as tests.

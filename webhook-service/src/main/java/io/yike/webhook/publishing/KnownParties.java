@@ -7,7 +7,6 @@ import io.yike.kit.jdbc.StatementTimeout;
 import io.yike.kit.jdbc.Synchronizations;
 import io.yike.webhook.publishing.domain.KnownDelivery;
 import io.yike.webhook.publishing.domain.KnownOrder;
-import io.yike.webhook.publishing.domain.Party;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -158,43 +157,6 @@ public class KnownParties {
                             row.findUuid("delivery_store_id").orElse(null)));
         }
         return order;
-    }
-
-    /// Stores a store's chain, unless a later listing is stored.
-    ///
-    /// @param chainId null for an independent store
-    boolean putChainIfNewer(UUID storeId, @Nullable UUID chainId, long sequence) {
-        return jdbc.sql("""
-                        insert into store_chain (store, chain, sequence) values (:store, :chain, :sequence)
-                        on conflict (store) do update set chain = excluded.chain, sequence = excluded.sequence
-                        where store_chain.sequence < excluded.sequence
-                        """)
-                        .param("store", Party.store(storeId).toString())
-                        .param(
-                                "chain",
-                                chainId == null ? null : Party.chain(chainId).toString())
-                        .param("sequence", sequence)
-                        .update()
-                > 0;
-    }
-
-    /// Stores that a store has changed hands.
-    public void recordHandover(UUID storeId, Instant at) {
-        jdbc.sql("""
-                        insert into store_chain (store, sequence, owner_since) values (:store, 0, :at)
-                        on conflict (store) do update set owner_since = greatest(store_chain.owner_since, :at)
-                        """)
-                .param("store", Party.store(storeId).toString())
-                .param("at", Row.utc(at))
-                .update();
-    }
-
-    /// Returns when the store last changed hands.
-    public Optional<Instant> findHandover(UUID storeId) {
-        return jdbc.sql("select owner_since from store_chain where store = :store and owner_since is not null")
-                .param("store", Party.store(storeId).toString())
-                .query(Row.to(row -> row.instant("owner_since")))
-                .optional();
     }
 
     /// Removes an erased resident from their orders.
