@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -140,21 +139,26 @@ public class ManageResources {
                 .findFirst();
     }
 
+    /// The result of [#moveAndEdit].
+    public sealed interface ResourceEdit {
+
+        record Saved(Resource resource) implements ResourceEdit {}
+
+        /// A concurrent edit has changed the version.
+        record Stale() implements ResourceEdit {}
+
+        record ParentRefused(ParentRefusal refusal) implements ResourceEdit {}
+    }
+
     /// Like [#edit], but first checks the parent.
-    ///
-    /// @param refuse makes the exception for a parent that is refused
     @Transactional
-    public Optional<Resource> moveAndEdit(
-            Resource previous,
-            @Nullable UUID parentId,
-            Resource.Profile profile,
-            boolean retired,
-            int cancelsAtMost,
-            Function<ParentRefusal, RuntimeException> refuse) {
-        checkNewParent(previous, parentId).map(refuse).ifPresent(refusal -> {
-            throw refusal;
-        });
-        return edit(previous, parentId, profile, retired, cancelsAtMost);
+    public ResourceEdit moveAndEdit(
+            Resource previous, @Nullable UUID parentId, Resource.Profile profile, boolean retired, int cancelsAtMost) {
+        return checkNewParent(previous, parentId)
+                .<ResourceEdit>map(ResourceEdit.ParentRefused::new)
+                .or(() -> edit(previous, parentId, profile, retired, cancelsAtMost)
+                        .map(ResourceEdit.Saved::new))
+                .orElseGet(ResourceEdit.Stale::new);
     }
 
     /// Saves an edit, and offers any time that it frees to the waiting list. Returns empty if a concurrent edit has

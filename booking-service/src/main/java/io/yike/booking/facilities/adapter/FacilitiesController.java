@@ -8,6 +8,7 @@ import io.yike.booking.facilities.LockOwners;
 import io.yike.booking.facilities.ManageFacilities;
 import io.yike.booking.facilities.ManageResources;
 import io.yike.booking.facilities.ManageResources.Creation;
+import io.yike.booking.facilities.ManageResources.ResourceEdit;
 import io.yike.booking.facilities.Resources;
 import io.yike.booking.facilities.domain.Facility;
 import io.yike.booking.facilities.domain.Pricing;
@@ -133,20 +134,22 @@ class FacilitiesController implements FacilitiesApi {
             throw Refusals.stale();
         }
         LoanDefaultsJson loans = edit.getLoanDefaults();
-        return withETag(saved(() -> loans != null && Boolean.TRUE.equals(loans.getForAllTools())
-                ? manageFacilities.editWithTools(previous, profile, agreed(edit.getCancelsAtMost()))
-                : manageFacilities.edit(previous, profile, agreed(edit.getCancelsAtMost()))));
+        return withETag(withinAgreed(() -> loans != null && Boolean.TRUE.equals(loans.getForAllTools())
+                        ? manageFacilities.editWithTools(previous, profile, agreed(edit.getCancelsAtMost()))
+                        : manageFacilities.edit(previous, profile, agreed(edit.getCancelsAtMost())))
+                .orElseThrow(Refusals::stale));
     }
 
     @Override
     public ResponseEntity<MemberJson> setMember(UUID facilityId, UUID residentId, MemberEditJson edit) {
         managedFacility(facilityId);
-        return ResponseEntity.ok(saved(() -> {
-            manageFacilities.setGroups(
-                    facilityId, residentId, Set.copyOf(edit.getGroups()), agreed(edit.getCancelsAtMost()));
-            return Optional.of(new MemberJson(
-                    residentId, edit.getGroups().stream().distinct().toList()));
-        }));
+        return ResponseEntity.ok(withinAgreed(() -> {
+                    manageFacilities.setGroups(
+                            facilityId, residentId, Set.copyOf(edit.getGroups()), agreed(edit.getCancelsAtMost()));
+                    return Optional.of(new MemberJson(
+                            residentId, edit.getGroups().stream().distinct().toList()));
+                })
+                .orElseThrow(Refusals::stale));
     }
 
     @Override
@@ -250,16 +253,16 @@ class FacilitiesController implements FacilitiesApi {
         FixedFields.requireUnchanged(withETag(previous).getBody(), "kind");
         boolean retired = Boolean.TRUE.equals(edit.getRetired());
         UUID parentId = FacilityWire.parentId(edit, previous);
-        Resource edited = withLock(
+        int cancelsAtMost = agreed(edit.getCancelsAtMost());
+        ResourceEdit result = withLock(
                 profile.lockId(),
-                () -> saved(() -> manageResources.moveAndEdit(
-                        previous,
-                        parentId,
-                        profile,
-                        retired,
-                        agreed(edit.getCancelsAtMost()),
-                        FacilitiesController::problem)));
-        return withETag(edited);
+                () -> withinAgreed(
+                        () -> manageResources.moveAndEdit(previous, parentId, profile, retired, cancelsAtMost)));
+        return switch (result) {
+            case ResourceEdit.Saved(Resource edited) -> withETag(edited);
+            case ResourceEdit.Stale() -> throw Refusals.stale();
+            case ResourceEdit.ParentRefused(var refusal) -> throw problem(refusal);
+        };
     }
 
     private static int agreed(@Nullable Integer cancelsAtMost) {
@@ -267,9 +270,9 @@ class FacilitiesController implements FacilitiesApi {
     }
 
     /// Runs an edit. If it would end more than the caller agreed to, the problem's fields list what it affects.
-    private static <T> T saved(Supplier<Optional<T>> edit) {
+    private static <T> T withinAgreed(Supplier<T> edit) {
         try {
-            return edit.get().orElseThrow(Refusals::stale);
+            return edit.get();
         } catch (Closures.BookingsAffected affected) {
             throw Refusals.bookingsAffected(affected.bookingIds(), affected.waiting());
         }
