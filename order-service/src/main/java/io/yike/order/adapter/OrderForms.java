@@ -12,11 +12,13 @@ import io.yike.kit.wire.WireValues;
 import io.yike.order.ordering.OrderDraft;
 import io.yike.order.ordering.PlacingRefusal;
 import io.yike.order.ordering.domain.Agreement;
+import io.yike.order.ordering.domain.BuyerStatements;
 import io.yike.order.ordering.domain.Contacts;
 import io.yike.order.ordering.domain.Contacts.Person;
 import io.yike.order.ordering.domain.IfUnreachable;
 import io.yike.order.ordering.domain.NamedStore;
 import io.yike.order.ordering.domain.QuotedTerms;
+import io.yike.order.ordering.domain.Sourcing;
 import io.yike.order.ordering.domain.TestRun;
 import io.yike.order.payments.domain.PaymentMethod;
 import io.yike.order.quoting.PriceOrder;
@@ -79,23 +81,17 @@ final class OrderForms {
                         : WireValues.constant(IfUnreachable.class, unreachable.getValue()),
                 request.getLocker() != null,
                 request.getReference(),
-                new Agreement(
+                Agreement.requested(
+                        new BuyerStatements(Wire.amountOrNull(request.getTotalAtMost()), request.getAgeConfirmed()),
                         Wire.amountOrNull(request.getDiscount()),
-                        Wire.amountOrNull(request.getTotalAtMost()),
+                        new Sourcing(
+                                onlyStoreId == null
+                                        ? null
+                                        : new NamedStore(onlyStoreId, null, false, List.of(), stores.roundId(), null),
+                                stores.chainId(),
+                                null),
                         testRun(request.getSandbox()),
-                        null,
-                        null,
-                        new QuotedTerms(price.storeId(), price.pricedAtStoreId(), null, null, price.slot()),
-                        onlyStoreId == null
-                                ? null
-                                : new NamedStore(onlyStoreId, null, false, List.of(), stores.roundId(), null),
-                        request.getAgeConfirmed(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        stores.chainId(),
-                        null),
+                        new QuotedTerms(price.storeId(), price.pricedAtStoreId(), null, null, price.slot())),
                 price.deliveryFee(),
                 price.metres(),
                 price.ageRestricted(),

@@ -222,7 +222,7 @@ class OrderViews {
                         WireValues.time(order.updatedAt()))
                 .platformId(order.buyer().platformId())
                 .onlyStoreId(order.agreement().onlyStoreId())
-                .ownStores(order.agreement().chainId() == null ? null : Boolean.TRUE)
+                .ownStores(order.agreement().sourcing().chainId() == null ? null : Boolean.TRUE)
                 .roundId(order.agreement().roundId())
                 .meal(order.agreement().meal())
                 .entered(order.isEntered() ? Boolean.TRUE : null)
@@ -236,7 +236,7 @@ class OrderViews {
                 .findEnding()
                 .ifPresent(ending ->
                         view.reason(ending.reason()).fault(FaultJson.fromValue(WireValues.wireValue(ending.fault()))));
-        CouponTerms coupon = order.agreement().coupon();
+        CouponTerms coupon = order.agreement().reduction().coupon();
         if (coupon != null) {
             view.coupon(CouponViews.view(coupon));
         }
@@ -296,7 +296,7 @@ class OrderViews {
             view.platformId(order.platformId()).programmeId(order.agreement().programmeId());
         }
         order.state().findNextStore().ifPresent(store -> view.nextStore(NextStoreViews.view(order, store)));
-        NamedStore namedStore = order.agreement().namedStore();
+        NamedStore namedStore = order.agreement().sourcing().namedStore();
         if (namedStore != null) {
             view.exceptStoreIds(namedStore.except());
         }

@@ -38,7 +38,7 @@ class ReleaseCoupon implements OrderListener {
 
     @Override
     public void afterPostings(Order order) {
-        CouponTerms coupon = order.agreement().coupon();
+        CouponTerms coupon = order.agreement().reduction().coupon();
         if (coupon == null || !(order.state() instanceof OrderState.Ended)) {
             return;
         }

@@ -219,7 +219,7 @@ final class Announcements {
                 .toLocker(order.placement().toLocker() ? Boolean.TRUE : null)
                 .storeId(order.placement().takenAt())
                 .onlyStoreId(order.agreement().onlyStoreId())
-                .chainId(order.agreement().chainId())
+                .chainId(order.agreement().sourcing().chainId())
                 .roundId(order.agreement().roundId())
                 .programmeId(order.agreement().programmeId())
                 .substituteSkus(ProgrammeOrders.substituteSkus(order))
@@ -269,8 +269,9 @@ final class Announcements {
     private static OrderAccepted accepted(Order order, Acceptance acceptance) {
         var load = acceptance.load();
         OwnDelivery ownDelivery = order.ownDelivery();
-        var terms =
-                order.fulfilment() == Fulfilment.DELIVERY ? order.agreement().settlement() : null;
+        var terms = order.fulfilment() == Fulfilment.DELIVERY
+                ? order.agreement().cityTerms().settlement()
+                : null;
         boolean isCollectedAtDoor = order.payBy().isAtTheDoor() && order.fulfilment() == Fulfilment.DELIVERY;
         return new OrderAccepted(
                         order.id(),
@@ -300,7 +301,7 @@ final class Announcements {
                                 : null)
                 .window(windowOrNull(order.window()))
                 .load(load == null ? null : new BagLoad(load.grams(), load.millilitres(), load.cold(), load.urgent()))
-                .cardAtDoor(isCollectedAtDoor ? order.agreement().cardAtDoor() : null)
+                .cardAtDoor(isCollectedAtDoor ? order.agreement().cityTerms().cardAtDoor() : null)
                 .number(acceptance.number())
                 .ageRestricted(acceptance.ageRestricted())
                 .unattended(acceptance.unattended())

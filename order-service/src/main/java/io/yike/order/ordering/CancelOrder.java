@@ -113,8 +113,8 @@ public class CancelOrder {
     }
 
     private CancelTerms termsFor(Order order) {
-        CancellationRates rates =
-                terms.keptRates(order.agreement().cancellation(), order.buyer().platformId());
+        CancellationRates rates = terms.keptRates(
+                order.agreement().cityTerms().cancellation(), order.buyer().platformId());
         return new CancelTerms(rates.percentOfGoods(), rates.atMost(), rates.laterAtMost());
     }
 }

@@ -66,7 +66,7 @@ public class ChooseNextStore {
     /// Returns the stores that did not accept this order, or the orders that it replaces.
     private static List<UUID> refusedBy(Order order, List<Candidate> candidates) {
         Set<UUID> stores = new LinkedHashSet<>();
-        NamedStore named = order.agreement().namedStore();
+        NamedStore named = order.agreement().sourcing().namedStore();
         if (named != null) {
             stores.addAll(named.except());
             stores.add(named.id());
@@ -100,7 +100,7 @@ public class ChooseNextStore {
         Money total = atStore.goodsTotal().plus(fee);
         Money allowed = allowedForGoods(order).plus(order.deliveryFee());
         // Whether a coupon applies at the other store is known only when it has returned to the resident.
-        boolean isDearer = order.agreement().coupon() == null && total.isGreaterThan(allowed);
+        boolean isDearer = order.agreement().reduction().coupon() == null && total.isGreaterThan(allowed);
         Window window = order.window();
         return new NextStore(
                 store.storeId(),

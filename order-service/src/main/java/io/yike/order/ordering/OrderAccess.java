@@ -110,7 +110,7 @@ public class OrderAccess implements OrderVisibility {
 
     /// Whether the caller pays the subsidies of the order's programme. It has none of the buyer's rights.
     public static boolean isOffice(Order order, Caller caller) {
-        ProgrammeTerms programme = order.agreement().programme();
+        ProgrammeTerms programme = order.agreement().reduction().programme();
         return programme != null && caller.is(Role.PLATFORM, programme.officeId());
     }
 

@@ -69,7 +69,7 @@ class OrderCheckouts {
     /// wallet's history.
     private CheckoutTerms terms(Order order, Money payment) {
         Instant until = order.placement().placedAt().plus(settings.waits().checkout());
-        NamedStore store = order.agreement().namedStore();
+        NamedStore store = order.agreement().sourcing().namedStore();
         if (store == null || !store.payee()) {
             return new CheckoutTerms(seller, until, null);
         }
@@ -80,10 +80,11 @@ class OrderCheckouts {
     /// Returns what the store will owe if the payment is charged in full and a courier delivers: the delivery fee and
     /// the commission, less any discount that another party pays to the store.
     private static long expectedShare(Order order, Money payment) {
-        SettlementTerms terms = order.agreement().settlement();
-        CouponTerms coupon = order.agreement().coupon();
-        Money discounted =
-                coupon != null && !coupon.isVoucher() ? null : order.agreement().discount();
+        SettlementTerms terms = order.agreement().cityTerms().settlement();
+        CouponTerms coupon = order.agreement().reduction().coupon();
+        Money discounted = coupon != null && !coupon.isVoucher()
+                ? null
+                : order.agreement().reduction().discount();
         long discount = discounted == null ? 0 : discounted.amount();
         long fee = order.deliveryFee().amount();
         long goods = payment.amount() - fee + discount;

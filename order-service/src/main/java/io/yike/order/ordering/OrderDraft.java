@@ -99,7 +99,7 @@ public record OrderDraft(
     /// Returns why an order of age-restricted goods is refused, or null. The clerk of a counter order need not ask,
     /// because the store itself sells the goods. The age is checked at every hand-over.
     @Nullable PlacingRefusal ageRefusal() {
-        if (agreement.ageConfirmed() == null && buyer.role() == Buyer.Role.STORE) {
+        if (agreement.statements().ageConfirmed() == null && buyer.role() == Buyer.Role.STORE) {
             return null;
         }
         if (!agreement.isAgeConfirmed()) {
@@ -130,7 +130,7 @@ public record OrderDraft(
     }
 
     private @Nullable PlacingRefusal paymentRefusal() {
-        Money totalLimit = agreement.totalAtMost();
+        Money totalLimit = agreement.statements().totalAtMost();
         if (totalLimit != null && !totalLimit.currency().equals(feeWithoutQuote.currency())) {
             return new PlacingRefusal(Rule.CURRENCY_MISMATCH, "totalAtMost.currency");
         }

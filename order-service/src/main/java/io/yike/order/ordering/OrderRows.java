@@ -113,9 +113,8 @@ final class OrderRows {
         Double longitude = row.findReal("longitude").orElse(null);
         Instant windowStart = row.findInstant("window_start").orElse(null);
         Instant windowEnd = row.findInstant("window_end").orElse(null);
-        Agreement agreement = row.findText("agreement")
-                .map(json -> Rows.read(json, Agreement.class))
-                .orElse(Agreement.EMPTY);
+        Agreement agreement =
+                row.findText("agreement").map(AgreementColumn::read).orElse(Agreement.EMPTY);
         Kind kind = WireValues.constant(Kind.class, row.text("kind"));
         return new Order(
                 row.uuid("id"),
@@ -152,7 +151,7 @@ final class OrderRows {
     /// any platform. The real buyer is then the member, or the store that took or entered the order.
     private static Buyer buyer(Row row, Agreement agreement) throws SQLException {
         UUID residentId = row.findUuid("resident_id").orElse(null);
-        if (agreement.programme() == null) {
+        if (agreement.reduction().programme() == null) {
             return new Buyer(
                     WireValues.constant(Buyer.Role.class, row.text("buyer_role")), row.uuid("buyer_id"), residentId);
         }
@@ -249,7 +248,9 @@ final class OrderRows {
         columns.put("unreachable", WireValues.wireValue(order.placement().unreachable()));
         columns.put("quoteId", order.placement().quoteId());
         columns.put("reference", order.placement().reference());
-        columns.put("agreement", order.agreement().equals(Agreement.EMPTY) ? null : Rows.json(order.agreement()));
+        columns.put(
+                "agreement",
+                order.agreement().equals(Agreement.EMPTY) ? null : AgreementColumn.write(order.agreement()));
         columns.put("placedAt", Row.utc(order.placement().placedAt()));
         return columns;
     }

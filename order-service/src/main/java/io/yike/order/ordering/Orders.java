@@ -12,7 +12,6 @@ import io.yike.order.ordering.domain.Order;
 import io.yike.order.ordering.domain.OrderEvent;
 import io.yike.order.parties.StoreHandovers;
 import io.yike.order.tracking.Timeline;
-import io.yike.order.wire.Rows;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,7 +178,7 @@ public class Orders {
     void replaceAgreement(UUID id, Agreement agreement) {
         jdbc.sql("update orders set agreement = :agreement::jsonb where id = :id")
                 .param("id", id)
-                .param("agreement", Rows.json(agreement))
+                .param("agreement", AgreementColumn.write(agreement))
                 .update();
     }
 

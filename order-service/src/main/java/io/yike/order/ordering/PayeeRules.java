@@ -41,7 +41,7 @@ class PayeeRules {
                         quoted.choice().except(),
                         draft.agreement().roundId(),
                         draft.agreement().meal())
-                : draft.agreement().namedStore();
+                : draft.agreement().sourcing().namedStore();
     }
 
     /// Returns why the order cannot be paid as requested, or null if it can.

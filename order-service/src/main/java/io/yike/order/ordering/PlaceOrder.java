@@ -6,6 +6,7 @@ import io.yike.order.SandboxSettings;
 import io.yike.order.ordering.PlacingRefusal.Rule;
 import io.yike.order.ordering.domain.Actor;
 import io.yike.order.ordering.domain.Agreement;
+import io.yike.order.ordering.domain.CityTerms;
 import io.yike.order.ordering.domain.Decision;
 import io.yike.order.ordering.domain.Delivery;
 import io.yike.order.ordering.domain.Line;
@@ -148,7 +149,7 @@ public class PlaceOrder {
         UUID platformId = draft.buyer().platformId();
         Money fee = quote.flatMap(PlaceOrder::quotedFee).orElse(draft.feeWithoutQuote());
         Money total = draft.basket().goodsTotal().plus(fee);
-        Money totalLimit = draft.agreement().totalAtMost();
+        Money totalLimit = draft.agreement().statements().totalAtMost();
         if (totalLimit == null) {
             totalLimit = quote.map(held -> held.goodsAtMost(draft.basket()).plus(fee))
                     .orElse(null);
@@ -175,18 +176,18 @@ public class PlaceOrder {
         boolean isEntered =
                 draft.buyer().role() == Buyer.Role.STORE && draft.agreement().roundId() != null;
         Money tariff = fee.isPositive() && !isEntered ? fee : waivedFee(draft, quote, now);
+        boolean takesCard = draft.payBy() == PaymentMethod.CASH
+                && draft.basket().fulfilment() == Fulfilment.DELIVERY
+                && terms.takesCardAtDoor();
         Agreement agreement = draft.agreement()
-                .with(rates, new SettlementTerms(tariff, terms.currentCommission()))
+                .with(new CityTerms(
+                        rates, new SettlementTerms(tariff, terms.currentCommission()), takesCard ? Boolean.TRUE : null))
                 .with(payeeRules.namedStore(draft, quote))
                 .with(quoted);
         agreement = quotedPickupPlace(draft, quote).map(agreement::with).orElse(agreement);
         agreement =
                 quote.flatMap(Quote::findChainId).map(agreement::withinChain).orElse(agreement);
-        if (draft.payBy() == PaymentMethod.CASH
-                && draft.basket().fulfilment() == Fulfilment.DELIVERY
-                && terms.takesCardAtDoor()) {
-            agreement = agreement.withCardAtDoor();
-        }
+
         return store(
                 asSeenIn(quote, draft, agreement),
                 options,
@@ -204,7 +205,7 @@ public class PlaceOrder {
                         || name == null
                         || draft.basket().fulfilment() != Fulfilment.PICKUP
                         || draft.agreement().testRun() != null
-                        || draft.agreement().pickupPlace() != null
+                        || draft.agreement().sourcing().pickupPlace() != null
                 ? Optional.empty()
                 : Optional.of(PickupPlace.first(store.id(), name, store.secondName(), null));
     }
@@ -345,7 +346,7 @@ public class PlaceOrder {
                         .isPresent()) {
             return new PlacingRefusal(Rule.QUOTE_FOR_ANOTHER_BASKET, "onlyStoreId");
         }
-        if (draft.agreement().chainId() != null
+        if (draft.agreement().sourcing().chainId() != null
                 && quote.findStore().isPresent()
                 && quote.findChainId().isEmpty()) {
             return new PlacingRefusal(Rule.QUOTE_FOR_ANOTHER_BASKET, "ownStores");

@@ -179,7 +179,7 @@ public class PostToLedger {
     /// Builds a trip of the store's own staff. The store earns the tariff, and pays its staff outside this ledger. For
     /// an order from its own counter or staff, it earns only what the buyer is charged, so the city pays nothing.
     private Trip storeTrip(Order order, UUID courierId, Money cash) {
-        SettlementTerms terms = order.agreement().settlement();
+        SettlementTerms terms = order.agreement().cityTerms().settlement();
         UUID storeId = Objects.requireNonNull(storeId(order));
         Money tariff = terms == null ? order.deliveryFee() : terms.deliveryTariff();
         Money charged = Charge.of(order).deliveryFee();
@@ -194,7 +194,7 @@ public class PostToLedger {
     /// fee, and at least its courier's pay.
     private static Trip trip(
             Order order, UUID courierId, @Nullable UUID fleetId, @Nullable Money pay, Money cash, boolean paid) {
-        SettlementTerms terms = order.agreement().settlement();
+        SettlementTerms terms = order.agreement().cityTerms().settlement();
         Money courierPay = Objects.requireNonNullElse(pay, zero(order));
         Money tariff = terms == null ? order.deliveryFee().max(courierPay) : terms.deliveryTariff();
         Money carrierPay = fleetId == null && pay != null ? pay : tariff;
@@ -257,7 +257,7 @@ public class PostToLedger {
         Charge charge = Charge.of(order);
         Acceptance acceptance = order.state().findAcceptance().orElse(null);
         UUID storeId = storeId(order);
-        SettlementTerms terms = order.agreement().settlement();
+        SettlementTerms terms = order.agreement().cityTerms().settlement();
         if (storeId != null) {
             settleOrder
                     .settle(new EndedOrder(
@@ -286,7 +286,8 @@ public class PostToLedger {
         if (order.agreement().hasProgrammeOrCoupon()) {
             return Subsidies.paid(order);
         }
-        Money discount = Objects.requireNonNullElse(order.agreement().discount(), zero(order));
+        Money discount =
+                Objects.requireNonNullElse(order.agreement().reduction().discount(), zero(order));
         long ordered = order.placement().goodsTotal().amount();
         return ordered == 0
                 ? discount

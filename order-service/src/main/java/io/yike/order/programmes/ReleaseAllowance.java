@@ -37,7 +37,7 @@ class ReleaseAllowance implements OrderListener {
 
     @Override
     public void afterPostings(Order order) {
-        if (order.agreement().programme() != null && order.state() instanceof OrderState.Ended) {
+        if (order.agreement().reduction().programme() != null && order.state() instanceof OrderState.Ended) {
             Money paid = new Money(settleOrder.coupon(order.id()), order.total().currency());
             List<Packed> bag = handedOver(order);
             allowances.releaseUnused(

@@ -167,7 +167,8 @@ class ClaimRefund {
         }
         Acceptance acceptance = completed.acceptance();
         Duration tolerance = terms.keptRates(
-                        order.agreement().cancellation(), order.buyer().platformId())
+                        order.agreement().cityTerms().cancellation(),
+                        order.buyer().platformId())
                 .laterAtMost();
         Instant promise = acceptance.firstPromiseAt();
         // The courier's arrival counts, because waiting for the recipient at the door is no delay.

@@ -107,7 +107,7 @@ class CompensateLostGoods implements OrderListener {
     }
 
     private void post(Order order, long storePrice, String carrier, boolean isChecked, Instant at) {
-        SettlementTerms terms = order.agreement().settlement();
+        SettlementTerms terms = order.agreement().cityTerms().settlement();
         long commission = Shares.commission(storePrice, terms == null ? 0 : terms.commissionBasisPoints());
         // A cancellation fee has paid for a part of the goods.
         long owed =

@@ -75,7 +75,8 @@ class PlanRefund {
         }
         boolean isDebt = UnpaidOrders.isOwedByResident(order, payment);
         Money left = isDebt ? charges.total() : charges.total().min(captured(order, payment));
-        boolean hasSubsidyLeft = order.agreement().programme() != null && settleOrder.coupon(order.id()) > 0;
+        boolean hasSubsidyLeft =
+                order.agreement().reduction().programme() != null && settleOrder.coupon(order.id()) > 0;
         if (!left.isPositive() && !(hasSubsidyLeft && charges.total().isZero())) {
             return new RefundPlan.Forbidden(RefundRefusal.NOTHING_TO_REFUND);
         }

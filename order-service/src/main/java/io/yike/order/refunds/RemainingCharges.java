@@ -180,8 +180,9 @@ final class RemainingCharges {
             storePrice += before.price() == 0
                     ? Shares.proRata(lineStorePrice, before.quantityLeft() - after.quantityLeft(), before.quantity())
                     : Shares.proRata(lineStorePrice, part, before.price());
-            leavesFreeGoods |=
-                    before.price() == 0 && after.isLeft() && order.agreement().programme() != null;
+            leavesFreeGoods |= before.price() == 0
+                    && after.isLeft()
+                    && order.agreement().reduction().programme() != null;
         }
         if (refunded == goods && !leavesFreeGoods && (refunded > 0 || storePrice > 0)) {
             return storeLeft;

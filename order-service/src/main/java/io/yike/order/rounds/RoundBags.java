@@ -137,7 +137,7 @@ public class RoundBags {
         Agreement agreement = order.agreement();
         return order.isEntered()
                 || agreement.pickupPointId() != null
-                || (agreement.meal() != null && agreement.programme() != null);
+                || (agreement.meal() != null && agreement.reduction().programme() != null);
     }
 
     /// Withdraws an entered order in the store's name, so its buyer pays nothing.

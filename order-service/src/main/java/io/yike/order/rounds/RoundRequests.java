@@ -183,7 +183,8 @@ public class RoundRequests {
                 Agreement agreement = draft.agreement();
                 if (terms.meal() != null) {
                     agreement = agreement.with(
-                            Objects.requireNonNull(agreement.namedStore()).inMeal());
+                            Objects.requireNonNull(agreement.sourcing().namedStore())
+                                    .inMeal());
                 }
                 if (draft.basket().fulfilment() == Fulfilment.PICKUP) {
                     agreement = agreement.with(placeOf(terms));

@@ -9,15 +9,18 @@ import tools.jackson.databind.json.JsonMapper;
 /// Reads and writes the values of JSON columns.
 public final class Rows {
 
-    /// Writes only the components of records, and ignores methods that look like getters.
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .changeDefaultVisibility(visibility -> visibility
-                    .withIsGetterVisibility(Visibility.NONE)
-                    .withGetterVisibility(Visibility.NONE)
-                    .withFieldVisibility(Visibility.ANY))
-            .build();
+    private static final JsonMapper JSON = mapper().build();
 
     private Rows() {}
+
+    /// Begins a mapper that writes only the components of records, and ignores methods that look like getters.
+    public static JsonMapper.Builder mapper() {
+        return JsonMapper.builder()
+                .changeDefaultVisibility(visibility -> visibility
+                        .withIsGetterVisibility(Visibility.NONE)
+                        .withGetterVisibility(Visibility.NONE)
+                        .withFieldVisibility(Visibility.ANY));
+    }
 
     public static String json(Object value) {
         return JSON.writeValueAsString(value);

@@ -153,7 +153,7 @@ class StoreMessages {
                     // A round's orders are placed days ahead, so their store can still close that day.
                     Optional<NamedStore> closed = reason.equals("store_closed")
                             ? orders.findLocked(orderId)
-                                    .map(order -> order.agreement().namedStore())
+                                    .map(order -> order.agreement().sourcing().namedStore())
                                     .filter(store -> store.roundId() != null)
                             : Optional.empty();
                     return Decisions.outcome(

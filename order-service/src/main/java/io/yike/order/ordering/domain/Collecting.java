@@ -107,7 +107,7 @@ public final class Collecting {
         if (order.isAtUnattendedStore()) {
             return Fault.NOBODY;
         }
-        CancellationRates rates = order.agreement().cancellation();
+        CancellationRates rates = order.agreement().cityTerms().cancellation();
         Window window = order.window();
         boolean wasPackedLate = rates != null
                 && !order.isTest()

@@ -138,13 +138,13 @@ public record Order(
 
     /// Returns the platform whose order this is: the buyer, or the office of its programme.
     public @Nullable UUID platformId() {
-        ProgrammeTerms programme = agreement.programme();
+        ProgrammeTerms programme = agreement.reduction().programme();
         return programme == null ? buyer().platformId() : programme.officeId();
     }
 
     /// Returns the discount. Under a programme or with a coupon, it is the part that falls on the supplied goods.
     public @Nullable Money discount() {
-        Money agreed = agreement.discount();
+        Money agreed = agreement.reduction().discount();
         Acceptance bag = state.findAcceptance().orElse(null);
         if (agreed == null || bag == null || !agreement.hasProgrammeOrCoupon()) {
             return agreed;

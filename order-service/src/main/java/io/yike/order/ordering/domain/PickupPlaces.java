@@ -20,7 +20,7 @@ public final class PickupPlaces {
         if (order.fulfilment() != Fulfilment.PICKUP) {
             return Optional.empty();
         }
-        PickupPlace given = order.agreement().pickupPlace();
+        PickupPlace given = order.agreement().sourcing().pickupPlace();
         if (given != null && given.storeId() == null) {
             return Optional.of(given);
         }
@@ -48,7 +48,7 @@ public final class PickupPlaces {
     /// Handles a store that holds the order for a later window.
     public static Decision held(Order order, PickupPlace store) {
         Instant at = Objects.requireNonNull(store.since());
-        PickupPlace given = order.agreement().pickupPlace();
+        PickupPlace given = order.agreement().sourcing().pickupPlace();
         if (order.state() instanceof OrderState.Placed) {
             return new Decision.Early("not authorised yet");
         }
@@ -66,7 +66,7 @@ public final class PickupPlaces {
 
     /// Adds the change of place to an acceptance, if the buyer was given another store.
     static Decision.Changed accepted(Decision.Changed change, Acceptance bag) {
-        PickupPlace given = change.order().agreement().pickupPlace();
+        PickupPlace given = change.order().agreement().sourcing().pickupPlace();
         return given == null || given.storeId() == null || given.isStore(bag.storeId())
                 ? change
                 : moved(change, PickupPlace.of(bag));
@@ -75,7 +75,7 @@ public final class PickupPlaces {
     /// Handles a store that has a new address.
     public static Decision storeMoved(Order order, UUID storeId, @Nullable Coordinate point, Instant at) {
         PickupPlace place = of(order)
-                .or(() -> Optional.ofNullable(order.agreement().pickupPlace()))
+                .or(() -> Optional.ofNullable(order.agreement().sourcing().pickupPlace()))
                 .orElse(new PickupPlace(storeId, null, null, null, at, null, null));
         return order.state() instanceof OrderState.Ended || !place.isStore(storeId)
                 ? order.ignored()

@@ -14,13 +14,13 @@ public final class ProgrammeOrders {
 
     /// Whether a programme has granted the order a subsidy.
     static boolean isSubsidised(Order order) {
-        Money granted = order.agreement().discount();
-        return order.agreement().programme() != null && granted != null && granted.isPositive();
+        Money granted = order.agreement().reduction().discount();
+        return order.agreement().reduction().programme() != null && granted != null && granted.isPositive();
     }
 
     /// Returns the only items that may replace those of the order; null if any may.
     public static @Nullable List<String> substituteSkus(Order order) {
-        ProgrammeTerms programme = order.agreement().programme();
+        ProgrammeTerms programme = order.agreement().reduction().programme();
         return programme != null && isSubsidised(order) ? programme.skus() : null;
     }
 
@@ -42,7 +42,8 @@ public final class ProgrammeOrders {
                 .mapToLong(line -> line.total().amount())
                 .sum();
         long subsidy = Math.min(
-                covered, Objects.requireNonNull(order.agreement().discount()).amount());
+                covered,
+                Objects.requireNonNull(order.agreement().reduction().discount()).amount());
         long leftForOthers = order.placement().goodsTotal().amount() - (covered - subsidy);
         long coveredSoFar = 0;
         List<FilledLine> priced = new ArrayList<>();
@@ -62,7 +63,7 @@ public final class ProgrammeOrders {
     }
 
     private static boolean isCovered(Order order, FilledLine line) {
-        ProgrammeTerms programme = order.agreement().programme();
+        ProgrammeTerms programme = order.agreement().reduction().programme();
         return programme != null && programme.covers(line.sku());
     }
 

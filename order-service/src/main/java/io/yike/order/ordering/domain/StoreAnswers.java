@@ -93,7 +93,7 @@ final class StoreAnswers {
         if (ProgrammeOrders.isSubsidised(order)) {
             return ProgrammeOrders.check(order, answer.lines());
         }
-        if (order.agreement().coupon() != null) {
+        if (order.agreement().reduction().coupon() != null) {
             return CouponPrices.check(order, answer.lines());
         }
         PartialAccept.Prices prices = switch (order.buyer().pricedBy()) {

@@ -11,11 +11,11 @@ public final class Subsidies {
 
     /// Returns the ledger account that pays the order's subsidy; null if it has none.
     public static @Nullable String payer(Order order) {
-        ProgrammeTerms programme = order.agreement().programme();
+        ProgrammeTerms programme = order.agreement().reduction().programme();
         if (programme != null) {
             return "platform:" + programme.officeId();
         }
-        CouponTerms coupon = order.agreement().coupon();
+        CouponTerms coupon = order.agreement().reduction().coupon();
         return coupon != null && coupon.isVoucher() ? coupon.payer() : null;
     }
 

@@ -141,7 +141,7 @@ class AllowancesController implements AllowancesApi {
     }
 
     private static MemberOrderJson view(Order order) {
-        PickupPlace place = order.agreement().pickupPlace();
+        PickupPlace place = order.agreement().sourcing().pickupPlace();
         List<PortionsJson> lines = order.state()
                 .findAcceptance()
                 .map(bag -> bag.lines().stream()
