@@ -4,6 +4,8 @@ import io.yike.booking.SqlArrays;
 import io.yike.booking.facilities.domain.Kind;
 import io.yike.booking.facilities.domain.Resource;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.time.Span;
 import io.yike.kit.wire.WireValues;
 import io.yike.osm.Earth;
@@ -35,11 +37,11 @@ public class NearbyResources {
             UUID facilityId,
             UUID resourceId,
             @Nullable Integer metres,
-            String name,
-            @Nullable String secondName,
+            BilingualName names,
             String context,
             List<String> categories,
-            int capacity) {}
+            int capacity)
+            implements Named {}
 
     /// The conditions on a resource that the database checks.
     ///
@@ -142,8 +144,7 @@ public class NearbyResources {
                 row.uuid("facility_id"),
                 row.uuid("id"),
                 row.findInteger("metres").orElse(null),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
+                row.names(),
                 row.text("context"),
                 row.texts("categories"),
                 row.integer("capacity"));

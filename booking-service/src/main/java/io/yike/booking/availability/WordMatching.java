@@ -1,6 +1,8 @@
 package io.yike.booking.availability;
 
 import io.yike.booking.availability.NearbyResources.Match;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.search.Hit;
 import io.yike.search.SearchText;
 import io.yike.search.TextSearch;
@@ -8,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /// Ranks resources by search words. It keeps the analysed texts, because analysing costs far more than matching.
 final class WordMatching {
@@ -16,7 +17,7 @@ final class WordMatching {
     /// Bounds the memory. The texts are their own key, so an edit needs no invalidation.
     private static final int MAX_KEPT_TEXTS = 20_000;
 
-    private record Texts(String name, @Nullable String secondName, List<String> categories, String context) {}
+    private record Texts(BilingualName names, List<String> categories, String context) implements Named {}
 
     private final Map<Texts, SearchText> analysed = new ConcurrentHashMap<>();
 
@@ -26,7 +27,7 @@ final class WordMatching {
             analysed.clear();
         }
         List<SearchText> texts = candidates.stream()
-                .map(match -> new Texts(match.name(), match.secondName(), match.categories(), match.context()))
+                .map(match -> new Texts(match.names(), match.categories(), match.context()))
                 .map(key -> analysed.computeIfAbsent(key, WordMatching::analyse))
                 .toList();
         List<Hit<Match>> hits = TextSearch.everyday().query(words).find(collector -> {

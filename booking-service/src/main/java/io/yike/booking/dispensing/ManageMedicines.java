@@ -2,6 +2,7 @@ package io.yike.booking.dispensing;
 
 import io.yike.booking.facilities.domain.Facility;
 import io.yike.kit.id.Ids;
+import io.yike.kit.name.BilingualName;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -25,14 +26,9 @@ class ManageMedicines {
     }
 
     @Transactional
-    public Medicine create(
-            Facility facility,
-            String name,
-            @Nullable String secondName,
-            int perPersonPerDay,
-            @Nullable Integer perDay) {
-        Medicine medicine = new Medicine(
-                ids.next(), facility.id(), name, secondName, perPersonPerDay, perDay, false, 1, clock.instant());
+    public Medicine create(Facility facility, BilingualName names, int perPersonPerDay, @Nullable Integer perDay) {
+        Medicine medicine =
+                new Medicine(ids.next(), facility.id(), names, perPersonPerDay, perDay, false, 1, clock.instant());
         medicines.add(medicine);
         return medicine;
     }

@@ -1,5 +1,7 @@
 package io.yike.booking.dispensing;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -13,21 +15,15 @@ import org.jspecify.annotations.Nullable;
 record Medicine(
         UUID id,
         UUID facilityId,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         int perPersonPerDay,
         @Nullable Integer perDay,
         boolean retired,
         int version,
-        Instant createdAt) {
+        Instant createdAt)
+        implements Named {
 
-    public Medicine edited(
-            String newName,
-            @Nullable String newSecondName,
-            int newPerPerson,
-            @Nullable Integer newPerDay,
-            boolean newRetired) {
-        return new Medicine(
-                id, facilityId, newName, newSecondName, newPerPerson, newPerDay, newRetired, version + 1, createdAt);
+    public Medicine edited(BilingualName newNames, int newPerPerson, @Nullable Integer newPerDay, boolean newRetired) {
+        return new Medicine(id, facilityId, newNames, newPerPerson, newPerDay, newRetired, version + 1, createdAt);
     }
 }

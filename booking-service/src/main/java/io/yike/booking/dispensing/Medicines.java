@@ -324,8 +324,7 @@ class Medicines {
         return new Medicine(
                 row.uuid("id"),
                 row.uuid("facility_id"),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
+                row.names(),
                 row.integer("per_person_per_day"),
                 row.findInteger("per_day").orElse(null),
                 row.flag("retired"),

@@ -23,6 +23,7 @@ import io.yike.contracts.booking.model.NewMedicineJson;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.http.OmittedFields;
 import io.yike.kit.idempotency.Idempotency;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.FieldProblem;
@@ -92,8 +93,7 @@ class MedicinesController implements MedicinesApi {
                 "createMedicine", idempotencyKey, List.of(facilityId, request), MedicineJson.class, () -> {
                     var medicine = manageMedicines.create(
                             facility,
-                            request.getName(),
-                            Description.edited(null, request.getSecondName()),
+                            new BilingualName(request.getName(), Description.edited(null, request.getSecondName())),
                             request.getPerPersonPerDay(),
                             request.getPerDay());
                     return ResponseEntity.status(HttpStatus.CREATED)
@@ -123,8 +123,8 @@ class MedicinesController implements MedicinesApi {
         MedicineEditJson edit = OmittedFields.keep(sent, wire(facility, previous, List.of()));
         var edited = manageMedicines
                 .edit(previous.edited(
-                        edit.getName(),
-                        Description.edited(previous.secondName(), edit.getSecondName()),
+                        new BilingualName(
+                                edit.getName(), Description.edited(previous.secondName(), edit.getSecondName())),
                         edit.getPerPersonPerDay(),
                         edit.getPerDay(),
                         Boolean.TRUE.equals(edit.getRetired())))

@@ -189,8 +189,7 @@ public class Facilities {
         List<SpecialDay> special = specialDays(row);
         return new Facility(
                 row.uuid("id"),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
+                row.names(),
                 row.findText("address").orElse(null),
                 row.findText("second_address").orElse(null),
                 row.findText("phone").orElse(null),

@@ -5,6 +5,8 @@ import io.yike.booking.facilities.domain.FairLimits;
 import io.yike.booking.facilities.domain.LoanTerms;
 import io.yike.kit.holidays.CityHolidays;
 import io.yike.kit.id.Ids;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.time.OpeningHours;
 import io.yike.travel.Coordinate;
 import io.yike.travel.Premises;
@@ -54,8 +56,7 @@ public class ManageFacilities {
 
     /// The fields of a facility that its keeper can edit.
     public record Profile(
-            String name,
-            @Nullable String secondName,
+            BilingualName names,
             @Nullable String address,
             @Nullable String secondAddress,
             @Nullable String phone,
@@ -66,13 +67,13 @@ public class ManageFacilities {
             Map<LocalDate, String> occasions,
             FairLimits limits,
             @Nullable LoanTerms loanDefaults,
-            boolean retired) {
+            boolean retired)
+            implements Named {
 
         Facility of(Facility previous, int version) {
             return new Facility(
                     previous.id(),
-                    name,
-                    secondName,
+                    names,
                     address,
                     secondAddress,
                     phone,
@@ -93,8 +94,7 @@ public class ManageFacilities {
     public Facility create(Profile profile) {
         Facility facility = new Facility(
                 ids.next(),
-                profile.name(),
-                profile.secondName(),
+                profile.names(),
                 profile.address(),
                 profile.secondAddress(),
                 profile.phone(),

@@ -5,6 +5,8 @@ import io.yike.booking.lockers.domain.CellHold.Place;
 import io.yike.booking.lockers.domain.CellSize;
 import io.yike.booking.locks.CodeCipher;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.osm.Earth;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,8 +21,7 @@ import org.springframework.stereotype.Repository;
 public class Cells {
 
     /// A facility that has cells, and its distance from a point.
-    public record Locker(
-            UUID facilityId, String name, @Nullable String secondName, int metres) {}
+    public record Locker(UUID facilityId, BilingualName names, int metres) implements Named {}
 
     private static final String COLUMNS = """
             select cell.*, not exists (
@@ -189,8 +190,7 @@ public class Cells {
     }
 
     private static Locker locker(Row row) throws SQLException {
-        return new Locker(
-                row.uuid("id"), row.text("name"), row.findText("second_name").orElse(null), row.integer("metres"));
+        return new Locker(row.uuid("id"), row.names(), row.integer("metres"));
     }
 
     private static Cell cell(Row row) throws SQLException {

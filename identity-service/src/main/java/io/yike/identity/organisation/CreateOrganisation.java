@@ -3,10 +3,10 @@ package io.yike.identity.organisation;
 import io.yike.identity.organisation.domain.Organisation;
 import io.yike.identity.organisation.domain.OrganisationKind;
 import io.yike.kit.id.Ids;
+import io.yike.kit.name.BilingualName;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Creates a platform, chain or fleet. It never refuses, because names need not be unique.
@@ -23,14 +23,12 @@ public class CreateOrganisation {
         this.clock = clock;
     }
 
-    public Organisation create(
-            OrganisationKind kind, boolean platformAndChain, String name, @Nullable String secondName) {
+    public Organisation create(OrganisationKind kind, boolean platformAndChain, BilingualName names) {
         Organisation organisation = new Organisation(
                 ids.next(),
                 kind,
                 platformAndChain,
-                name,
-                secondName,
+                names,
                 Set.of(),
                 1,
                 clock.instant().truncatedTo(ChronoUnit.MICROS),

@@ -11,6 +11,7 @@ import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.name.BilingualName;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -77,8 +78,7 @@ public class EditOrganisation {
                 organisation.id(),
                 organisation.kind(),
                 platformAndChain == null ? organisation.platformAndChain() : platformAndChain,
-                name,
-                secondName == null ? organisation.secondName() : secondName,
+                new BilingualName(name, secondName == null ? organisation.secondName() : secondName),
                 parties,
                 organisation.version() + 1,
                 organisation.createdAt(),

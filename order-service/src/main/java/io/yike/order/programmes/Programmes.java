@@ -110,8 +110,7 @@ public class Programmes {
         return new Programme(
                 row.uuid("id"),
                 row.uuid("platform_id"),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
+                row.names(),
                 List.of(Rows.read(row.text("stores"), UUID[].class)),
                 LocalDate.parse(row.text("starts_on")),
                 row.findText("ends_on").map(LocalDate::parse).orElse(null),

@@ -195,8 +195,7 @@ public class PickupPoints {
                 row.uuid("id"),
                 row.uuid("store_id"),
                 new PickupPoint.Terms(
-                        row.text("name"),
-                        row.findText("second_name").orElse(null),
+                        row.names(),
                         new Coordinate(row.real("latitude"), row.real("longitude")),
                         row.findText("directions").orElse(null),
                         row.integer("share_basis_points")),

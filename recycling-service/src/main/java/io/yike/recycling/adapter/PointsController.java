@@ -22,7 +22,6 @@ import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.time.Opening;
@@ -109,8 +108,7 @@ class PointsController implements PointsApi {
         }
         return idempotency.once("registerPoint", idempotencyKey, request, RecyclingPointJson.class, () -> {
             var point = registerPoint.register(
-                    Stripped.text(request.getName(), "name"),
-                    Wire.updatedText(request.getSecondName(), null),
+                    Wire.names(request.getName(), request.getSecondName(), null),
                     Wire.coordinate(request.getPlace()),
                     newBins(request),
                     hours(request.getHours()),
@@ -174,8 +172,7 @@ class PointsController implements PointsApi {
                         new Points.Edit(
                                 pointId,
                                 version,
-                                Stripped.text(request.getName(), "name"),
-                                Wire.updatedText(request.getSecondName(), before.secondName()),
+                                Wire.names(request.getName(), request.getSecondName(), before.secondName()),
                                 Wire.coordinate(request.getPlace()),
                                 Objects.requireNonNullElse(request.getResidentsOnly(), before.isResidentsOnly())),
                         hours(request.getHours()))

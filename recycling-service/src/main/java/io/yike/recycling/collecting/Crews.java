@@ -2,6 +2,8 @@ package io.yike.recycling.collecting;
 
 import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.wire.WireValues;
 import io.yike.recycling.collecting.domain.Crew;
 import io.yike.recycling.collecting.domain.Loaded;
@@ -392,10 +394,10 @@ public class Crews implements KnownHolders {
     }
 
     @Override
-    public Optional<HolderNames> findNames(Holder holder) {
+    public Optional<BilingualName> findNames(Holder holder) {
         return switch (holder.kind()) {
-            case CREW, DEPOT -> findCrew(holder.id()).map(crew -> new HolderNames(crew.name(), crew.secondName()));
-            case PLANT -> findPlant(holder.id()).map(plant -> new HolderNames(plant.name(), plant.secondName()));
+            case CREW, DEPOT -> findCrew(holder.id()).map(Named::names);
+            case PLANT -> findPlant(holder.id()).map(Named::names);
             case RESIDENT, POINT, PROCESSOR -> Optional.empty();
         };
     }
@@ -418,8 +420,7 @@ public class Crews implements KnownHolders {
     private static Plant plant(Row row) throws SQLException {
         return new Plant(
                 row.uuid("plant_id"),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
+                row.names(),
                 new Coordinate(row.real("latitude"), row.real("longitude")),
                 row.instant("registered_at"),
                 row.integer("version"),
@@ -429,8 +430,7 @@ public class Crews implements KnownHolders {
     private static Crew crew(Row row) throws SQLException {
         return new Crew(
                 row.uuid("crew_id"),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
+                row.names(),
                 new Coordinate(row.real("latitude"), row.real("longitude")),
                 row.uuid("plant_id"),
                 StoredOpenings.of(row.integer("shift_start"), row.integer("shift_end")),

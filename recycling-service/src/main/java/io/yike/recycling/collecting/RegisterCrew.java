@@ -1,6 +1,8 @@
 package io.yike.recycling.collecting;
 
 import io.yike.kit.id.Ids;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.time.Opening;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.collecting.domain.Crew;
@@ -20,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -64,8 +65,7 @@ public class RegisterCrew {
     /// @param breakStart the minute of the day; a time before the shift's start means the next day
     /// @param breakMinutes 0 for no break
     public record CrewDefinition(
-            String name,
-            @Nullable String secondName,
+            BilingualName names,
             Coordinate depot,
             UUID plantId,
             Opening shift,
@@ -77,7 +77,8 @@ public class RegisterCrew {
             Map<String, Material> materialCodes,
             Set<Skill> skills,
             Set<DayOfWeek> weekdays,
-            boolean worksOnHolidays) {
+            boolean worksOnHolidays)
+            implements Named {
 
         public CrewDefinition {
             breakStart = breakMinutes == 0 || breakStart >= shift.opensMinute()
@@ -185,8 +186,7 @@ public class RegisterCrew {
     private static Crew crew(UUID crewId, CrewDefinition definition, Instant registeredAt, int version) {
         return new Crew(
                 crewId,
-                definition.name(),
-                definition.secondName(),
+                definition.names(),
                 definition.depot(),
                 definition.plantId(),
                 definition.shift(),
@@ -205,17 +205,16 @@ public class RegisterCrew {
     }
 
     @Transactional
-    public Plant registerPlant(String name, @Nullable String secondName, Coordinate place) {
-        Plant plant = new Plant(ids.next(), name, secondName, place, clock.instant(), 1, null);
+    public Plant registerPlant(BilingualName names, Coordinate place) {
+        Plant plant = new Plant(ids.next(), names, place, clock.instant(), 1, null);
         crews.add(plant);
         return plant;
     }
 
     /// Edits a plant. Returns empty if another request has edited it since the caller read it.
     @Transactional
-    public Optional<Plant> editPlant(Plant before, String name, @Nullable String secondName, Coordinate place) {
-        return crews.edit(
-                        new Plant(before.id(), name, secondName, place, before.registeredAt(), before.version(), null))
+    public Optional<Plant> editPlant(Plant before, BilingualName names, Coordinate place) {
+        return crews.edit(new Plant(before.id(), names, place, before.registeredAt(), before.version(), null))
                 ? crews.findPlant(before.id())
                 : Optional.empty();
     }

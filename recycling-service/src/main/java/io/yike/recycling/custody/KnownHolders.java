@@ -1,9 +1,9 @@
 package io.yike.recycling.custody;
 
+import io.yike.kit.name.BilingualName;
 import io.yike.recycling.custody.domain.Holder;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /// Looks up the plants and crews of hand-overs. Retired ones count, because they may still have stock.
 public interface KnownHolders {
@@ -13,8 +13,5 @@ public interface KnownHolders {
     boolean crewExists(UUID crewId);
 
     /// Returns the names of a crew or plant. A depot has those of its crew, and other holders have none.
-    Optional<HolderNames> findNames(Holder holder);
-
-    /// A holder's name in the city's first language and, if it has one, in a second.
-    record HolderNames(String name, @Nullable String secondName) {}
+    Optional<BilingualName> findNames(Holder holder);
 }

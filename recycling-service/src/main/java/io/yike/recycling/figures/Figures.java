@@ -1,6 +1,8 @@
 package io.yike.recycling.figures;
 
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.travel.Coordinate;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,11 +30,10 @@ public class Figures {
     /// A point with one of its bins, or with none if it has no bins.
     record MapRow(
             UUID pointId,
-            String name,
-            @Nullable String secondName,
+            BilingualName names,
             Coordinate place,
             @Nullable UUID binId,
-            @Nullable String family) {}
+            @Nullable String family) implements Named {}
 
     private record Collected(String stream, long grams) {}
 
@@ -45,8 +46,7 @@ public class Figures {
                 """)
                 .query(Row.to(row -> new MapRow(
                         row.uuid("point_id"),
-                        row.text("name"),
-                        row.findText("second_name").orElse(null),
+                        row.names(),
                         new Coordinate(row.real("latitude"), row.real("longitude")),
                         row.findUuid("bin_id").orElse(null),
                         row.findText("material").orElse(null))))

@@ -129,8 +129,7 @@ public class Catalogue {
                 .param("only", codeFilter)
                 .query(Row.to(row -> new CatalogueItem(
                         row.text("code"),
-                        row.text("name"),
-                        row.findText("second_name").orElse(null),
+                        row.names(),
                         row.findText("picture").orElse(null),
                         row.findText("keywords").orElse(null),
                         WireValues.constant(ItemKind.class, row.text("kind")),

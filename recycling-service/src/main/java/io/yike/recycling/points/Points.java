@@ -4,6 +4,8 @@ import static io.yike.kit.jdbc.ManyRows.column;
 
 import io.yike.kit.jdbc.ManyRows;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.wire.WireValues;
@@ -50,25 +52,20 @@ public class Points {
     /// A point's row, without its bins and opening hours.
     private record PointRow(
             UUID id,
-            String name,
-            @Nullable String secondName,
+            BilingualName names,
             Coordinate place,
             boolean isResidentsOnly,
             Instant registeredAt,
             int version,
-            @Nullable Instant retiredAt) {}
+            @Nullable Instant retiredAt)
+            implements Named {}
 
     /// One opening period of a point.
     private record PointOpening(UUID pointId, DayOfWeek day, Opening opening) {}
 
     /// New values for a point, as it was read.
-    public record Edit(
-            UUID pointId,
-            int version,
-            String name,
-            @Nullable String secondName,
-            Coordinate place,
-            boolean isResidentsOnly) {}
+    public record Edit(UUID pointId, int version, BilingualName names, Coordinate place, boolean isResidentsOnly)
+            implements Named {}
 
     /// Adds points with their bins and opening hours.
     public void add(List<RecyclingPoint> points) {
@@ -399,8 +396,7 @@ public class Points {
         return pointRows.stream()
                 .map(pointRow -> new RecyclingPoint(
                         pointRow.id(),
-                        pointRow.name(),
-                        pointRow.secondName(),
+                        pointRow.names(),
                         pointRow.place(),
                         bins.getOrDefault(pointRow.id(), List.of()),
                         new OpeningHours(hours.getOrDefault(pointRow.id(), Map.of()), Map.of()),
@@ -414,8 +410,7 @@ public class Points {
     private static PointRow pointRow(Row row) throws SQLException {
         return new PointRow(
                 row.uuid("point_id"),
-                row.text("name"),
-                row.findText("second_name").orElse(null),
+                row.names(),
                 new Coordinate(row.real("latitude"), row.real("longitude")),
                 row.flag("residents_only"),
                 row.instant("registered_at"),

@@ -1,6 +1,7 @@
 package io.yike.recycling.points;
 
 import io.yike.kit.id.Ids;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.time.OpeningHours;
 import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.CityMaterial;
@@ -46,17 +47,12 @@ public class RegisterPoint {
 
     @Transactional
     public RecyclingPoint register(
-            String name,
-            @Nullable String secondName,
-            Coordinate place,
-            List<NewBin> newBins,
-            OpeningHours hours,
-            boolean isResidentsOnly) {
+            BilingualName names, Coordinate place, List<NewBin> newBins, OpeningHours hours, boolean isResidentsOnly) {
         UUID pointId = ids.next();
         List<Bin> bins =
                 newBins.stream().map(bin -> bin.at(pointId, ids.next())).toList();
-        RecyclingPoint point = new RecyclingPoint(
-                pointId, name, secondName, place, bins, hours, isResidentsOnly, clock.instant(), 1, null);
+        RecyclingPoint point =
+                new RecyclingPoint(pointId, names, place, bins, hours, isResidentsOnly, clock.instant(), 1, null);
         points.add(List.of(point));
         return point;
     }

@@ -6,9 +6,11 @@ import io.yike.contracts.recycling.model.CollectionScheduleJson;
 import io.yike.contracts.recycling.model.DayJson;
 import io.yike.contracts.recycling.model.MaterialJson;
 import io.yike.kit.http.EntityTag;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.problem.FieldProblem;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
+import io.yike.kit.problem.Stripped;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.ReportedTime;
 import io.yike.kit.wire.WireValues;
@@ -145,6 +147,11 @@ public final class Wire {
             return current;
         }
         return given.isBlank() ? null : given.strip();
+    }
+
+    /// Returns a request's names. An absent second name keeps the current one.
+    public static BilingualName names(String name, @Nullable String secondName, @Nullable String currentSecondName) {
+        return new BilingualName(Stripped.text(name, "name"), updatedText(secondName, currentSecondName));
     }
 
     /// Parses a UUID array column.

@@ -2,6 +2,7 @@ package io.yike.recycling.pickups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.name.BilingualName;
 import io.yike.recycling.pickups.domain.CatalogueItem;
 import io.yike.recycling.pickups.domain.ItemKind;
 import java.util.List;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class ItemSearchTest {
 
     private static CatalogueItem item(String name, String keywords) {
-        return new CatalogueItem("code", name, null, null, keywords, ItemKind.BULKY, 1, 1, false, Map.of(), null, 1);
+        return new CatalogueItem(
+                "code", new BilingualName(name, null), null, keywords, ItemKind.BULKY, 1, 1, false, Map.of(), null, 1);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.yike.webhook.notifications;
 
 import io.yike.kit.http.ServiceClients;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.problem.ServiceUnavailable;
 import io.yike.webhook.notifications.domain.Message;
 import io.yike.webhook.notifications.domain.Moment;
@@ -76,11 +77,10 @@ class AlertedOffers {
     String describe(JsonNode offer, String language) {
         List<String> lines = new ArrayList<>();
         for (JsonNode line : offer.path("lines")) {
-            String name = Notification.nameIn(
-                    line.path("name").asString(line.path("sku").asString("")),
-                    line.has("secondName") ? line.path("secondName").asString() : null,
-                    language,
-                    texts.firstLanguage());
+            String name = new BilingualName(
+                            line.path("name").asString(line.path("sku").asString("")),
+                            line.has("secondName") ? line.path("secondName").asString() : null)
+                    .in(language, texts.firstLanguage());
             String amount = line.has("weightGrams")
                     ? line.path("weightGrams").asString() + " g "
                     : line.path("quantity").asString("") + " × ";

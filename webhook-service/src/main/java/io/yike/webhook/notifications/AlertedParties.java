@@ -2,6 +2,8 @@ package io.yike.webhook.notifications;
 
 import io.yike.facts.CityFacts;
 import io.yike.kit.http.ServiceClients;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.webhook.notifications.ReachClient.Person;
 import io.yike.webhook.notifications.domain.App;
 import io.yike.webhook.notifications.domain.Channel;
@@ -25,10 +27,7 @@ class AlertedParties {
     private static final int PAGE_SIZE = 200;
 
     record ListedParty(
-            Party party,
-            String name,
-            @Nullable String secondName,
-            @Nullable String phone) {}
+            Party party, BilingualName names, @Nullable String phone) implements Named {}
 
     interface DirectoryApi {
 
@@ -94,8 +93,7 @@ class AlertedParties {
                                     app.partyKind(),
                                     item.path(app == App.STORE ? "id" : "facilityId")
                                             .asString()),
-                            item.path("name").asString(),
-                            textOrNull(item, "secondName"),
+                            new BilingualName(item.path("name").asString(), textOrNull(item, "secondName")),
                             textOrNull(item, "phone")))
                     .forEach(listed::add);
             cursor = textOrNull(page, "nextCursor");

@@ -1,10 +1,10 @@
 package io.yike.webhook.notifications;
 
+import io.yike.kit.name.BilingualName;
 import io.yike.webhook.notifications.Confirmations.Confirmed;
 import io.yike.webhook.notifications.Confirmations.ConfirmedBooking;
 import io.yike.webhook.notifications.Confirmations.ConfirmedOrder;
 import io.yike.webhook.notifications.Confirmations.ConfirmedPickup;
-import io.yike.webhook.notifications.domain.Notification;
 import io.yike.webhook.notifications.domain.Notification.Amount;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -156,7 +156,7 @@ final class ConfirmationText {
 
     private String inLanguage(JsonNode record, String field, String secondField) {
         String second = record.has(secondField) ? record.path(secondField).asString() : null;
-        return Notification.nameIn(record.path(field).asString(""), second, language, firstLanguage);
+        return new BilingualName(record.path(field).asString(""), second).in(language, firstLanguage);
     }
 
     private String span(JsonNode period) {

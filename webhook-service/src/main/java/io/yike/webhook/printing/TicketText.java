@@ -1,5 +1,6 @@
 package io.yike.webhook.printing;
 
+import io.yike.kit.name.BilingualName;
 import io.yike.webhook.notifications.MessageTexts;
 import io.yike.webhook.notifications.domain.Notification;
 import io.yike.webhook.printing.TicketPaper.Voice;
@@ -203,11 +204,10 @@ final class TicketText {
     }
 
     private String inLanguage(JsonNode record, String first, String second) {
-        return Notification.nameIn(
-                record.path(first).asString(""),
-                record.has(second) ? record.path(second).asString() : null,
-                language,
-                texts.firstLanguage());
+        return new BilingualName(
+                        record.path(first).asString(""),
+                        record.has(second) ? record.path(second).asString() : null)
+                .in(language, texts.firstLanguage());
     }
 
     private String money(JsonNode money) {

@@ -30,6 +30,7 @@ import io.yike.contracts.booking.model.WeeklyOpeningJson;
 import io.yike.contracts.booking.model.WorkingHoursJson;
 import io.yike.contracts.common.model.GeoPointJson;
 import io.yike.contracts.common.model.TimeWindowJson;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.time.Holidays;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
@@ -63,8 +64,9 @@ final class FacilityWire {
         GeoPointJson location = wire.getLocation();
         Coordinate point = Datum.convert(location.getLat(), location.getLng(), location.getDatum());
         return new ManageFacilities.Profile(
-                wire.getName(),
-                Description.edited(current == null ? null : current.secondName(), wire.getSecondName()),
+                new BilingualName(
+                        wire.getName(),
+                        Description.edited(current == null ? null : current.secondName(), wire.getSecondName())),
                 wire.getAddress(),
                 Description.edited(
                         current != null && Objects.equals(current.address(), wire.getAddress())

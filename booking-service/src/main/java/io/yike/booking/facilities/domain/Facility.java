@@ -1,5 +1,7 @@
 package io.yike.booking.facilities.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.time.OpeningHours;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A place with shared rooms or items, and its opening hours.
 ///
-/// @param secondName the name in a second language
 /// @param secondAddress the address in a second language
 /// @param phone the public number at which residents reach the keeper, in E.164
 /// @param lat the latitude in WGS 84
@@ -21,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param version increases with each edit
 public record Facility(
         UUID id,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         @Nullable String address,
         @Nullable String secondAddress,
         @Nullable String phone,
@@ -35,7 +35,8 @@ public record Facility(
         @Nullable LoanTerms loanDefaults,
         boolean retired,
         int version,
-        Instant createdAt) {
+        Instant createdAt)
+        implements Named {
 
     public Facility {
         occasions = Map.copyOf(occasions);

@@ -20,6 +20,7 @@ import io.yike.identity.wire.Versions;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.http.FixedFields;
 import io.yike.kit.idempotency.Idempotency;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
@@ -68,8 +69,7 @@ class OrganisationsController implements OrganisationsApi {
                         .body(wire(createOrganisation.create(
                                 kind,
                                 Boolean.TRUE.equals(request.getPlatformAndChain()),
-                                request.getName(),
-                                request.getSecondName()))));
+                                new BilingualName(request.getName(), request.getSecondName())))));
         return ResponseEntity.status(response.getStatusCode())
                 .eTag(EntityTag.of(1))
                 .body(response.getBody());

@@ -1,5 +1,7 @@
 package io.yike.identity.organisation.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// A platform, chain or fleet.
 ///
 /// @param platformAndChain whether it is both, whichever of the two its kind is
-/// @param secondName the name in a second language; a blank one counts as none
+/// @param names a blank second name counts as none
 /// @param parties the parties that its owner may grant besides its own: those that an operator added and those that it
 ///     registered
 /// @param version incremented by each edit
@@ -19,15 +21,16 @@ public record Organisation(
         UUID id,
         OrganisationKind kind,
         boolean platformAndChain,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         Set<Party> parties,
         long version,
         Instant createdAt,
-        @Nullable Instant retiredAt) {
+        @Nullable Instant retiredAt)
+        implements Named {
 
     public Organisation {
-        secondName = secondName == null || secondName.isBlank() ? null : secondName;
+        String second = names.second();
+        names = new BilingualName(names.first(), second == null || second.isBlank() ? null : second);
         parties = Set.copyOf(parties);
     }
 
@@ -53,7 +56,7 @@ public record Organisation(
     public Organisation with(Set<Party> additionalParties) {
         Set<Party> all = new HashSet<>(parties);
         all.addAll(additionalParties);
-        return new Organisation(id, kind, platformAndChain, name, secondName, all, version, createdAt, retiredAt);
+        return new Organisation(id, kind, platformAndChain, names, all, version, createdAt, retiredAt);
     }
 
     public boolean isRetired() {

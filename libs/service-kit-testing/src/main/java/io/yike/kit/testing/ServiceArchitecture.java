@@ -69,6 +69,7 @@ public final class ServiceArchitecture {
                     ALGORITHMS,
                     "io.yike.payments",
                     "io.yike.travel",
+                    "io.yike.kit.name",
                     "io.yike.kit.time")
             .allowEmptyShould(true);
 

@@ -1,5 +1,6 @@
 package io.yike.kit.jdbc;
 
+import io.yike.kit.name.BilingualName;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -51,6 +52,11 @@ public final class Row {
 
     public Optional<String> findText(String column) throws SQLException {
         return Optional.ofNullable(columns.getString(column));
+    }
+
+    /// Reads the columns `name` and `second_name`.
+    public BilingualName names() throws SQLException {
+        return new BilingualName(text("name"), columns.getString("second_name"));
     }
 
     /// Reads a column of type `text[]`.

@@ -14,6 +14,7 @@ import io.yike.contracts.order.model.ProgrammeUsePageJson;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.id.Ids;
 import io.yike.kit.idempotency.Idempotency;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Problem;
@@ -190,8 +191,9 @@ class ProgrammesController implements ProgrammesApi {
         return new Programme(
                 id,
                 terms.getPlatformId(),
-                terms.getName().strip(),
-                Stripped.edited(terms.getSecondName(), before == null ? null : before.secondName()),
+                new BilingualName(
+                        terms.getName().strip(),
+                        Stripped.edited(terms.getSecondName(), before == null ? null : before.secondName())),
                 terms.getStoreIds().stream().distinct().toList(),
                 terms.getFrom(),
                 until,

@@ -1,5 +1,7 @@
 package io.yike.order.programmes.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.payments.Money;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -12,14 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// What an office subsidises or rations, where and when.
 ///
 /// @param platformId the office, which pays the subsidies
-/// @param secondName the name in a second language; null for none
 /// @param until the last day; null for no end
 /// @param weekdays the days on which it applies; empty for every day
 public record Programme(
         UUID id,
         UUID platformId,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         List<UUID> storeIds,
         LocalDate from,
         @Nullable LocalDate until,
@@ -27,7 +27,8 @@ public record Programme(
         List<DayOfWeek> weekdays,
         List<Good> goods,
         long version,
-        Instant createdAt) {
+        Instant createdAt)
+        implements Named {
 
     public Programme {
         storeIds = List.copyOf(storeIds);

@@ -7,6 +7,7 @@ import io.yike.contracts.order.model.OrganiserFiguresJson;
 import io.yike.contracts.order.model.OrganiserJson;
 import io.yike.contracts.order.model.PickupPointJson;
 import io.yike.contracts.order.model.PickupPointTermsJson;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.problem.Stripped;
 import io.yike.kit.wire.WireValues;
 import io.yike.order.rounds.domain.Organiser;
@@ -35,8 +36,7 @@ final class PickupPointForms {
         requirePublic(request.getName(), "name");
         requirePublic(request.getSecondName(), "secondName");
         return new PickupPoint.Terms(
-                Stripped.text(request.getName(), "name"),
-                Stripped.optional(request.getSecondName()),
+                new BilingualName(Stripped.text(request.getName(), "name"), Stripped.optional(request.getSecondName())),
                 Wire.coordinate(request.getPoint()),
                 Stripped.optional(request.getDirections()),
                 Objects.requireNonNullElse(request.getShareBasisPoints(), 0));

@@ -1,5 +1,7 @@
 package io.yike.order.rounds.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.travel.Coordinate;
 import java.text.Normalizer;
 import java.time.Instant;
@@ -24,15 +26,11 @@ public record PickupPoint(
 
     /// What the store sets.
     ///
-    /// @param name public, like `secondName` and `point`
+    /// @param names public, like `point`
     /// @param directions private, because they name the organiser's door
     /// @param shareBasisPoints the organiser's share of the store's price, in hundredths of a percent
     public record Terms(
-            String name,
-            @Nullable String secondName,
-            Coordinate point,
-            @Nullable String directions,
-            int shareBasisPoints) {
+            BilingualName names, Coordinate point, @Nullable String directions, int shareBasisPoints) implements Named {
 
         /// Matches `606室`, `12号楼606`, `12-606` and `Flat 6`.
         private static final Pattern FLAT_NUMBER = Pattern.compile(
@@ -49,12 +47,12 @@ public record PickupPoint(
         }
 
         public Terms withDirections(@Nullable String next) {
-            return new Terms(name, secondName, point, next, shareBasisPoints);
+            return new Terms(names, point, next, shareBasisPoints);
         }
 
         @Override
         public String toString() {
-            return "Terms[" + name + "]";
+            return "Terms[" + name() + "]";
         }
     }
 

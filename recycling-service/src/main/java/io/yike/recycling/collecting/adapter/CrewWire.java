@@ -81,8 +81,7 @@ final class CrewWire {
             throw Wire.unprocessable("break_incomplete", "A break needs both a start and a length", "breakMinutes");
         }
         return new RegisterCrew.CrewDefinition(
-                Stripped.text(request.getName(), "name"),
-                Wire.updatedText(request.getSecondName(), current == null ? null : current.secondName()),
+                Wire.names(request.getName(), request.getSecondName(), current == null ? null : current.secondName()),
                 Wire.coordinate(request.getDepot()),
                 request.getPlantId(),
                 Wire.opening("shiftStart", request.getShiftStart(), request.getShiftEnd()),

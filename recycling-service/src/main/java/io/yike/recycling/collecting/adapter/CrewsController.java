@@ -127,9 +127,7 @@ class CrewsController implements CrewsApi {
         currentCaller.get().require(Role.OPERATOR);
         return idempotency.once("registerPlant", idempotencyKey, request, PlantJson.class, () -> {
             var plant = registerCrew.registerPlant(
-                    Stripped.text(request.getName(), "name"),
-                    Wire.updatedText(request.getSecondName(), null),
-                    Wire.coordinate(request.getPlace()));
+                    Wire.names(request.getName(), request.getSecondName(), null), Wire.coordinate(request.getPlace()));
             return ResponseEntity.created(URI.create("/v1/plants")).body(CrewWire.json(plant));
         });
     }
@@ -159,8 +157,7 @@ class CrewsController implements CrewsApi {
         return respond(registerCrew
                 .editPlant(
                         before,
-                        Stripped.text(request.getName(), "name"),
-                        Wire.updatedText(request.getSecondName(), before.secondName()),
+                        Wire.names(request.getName(), request.getSecondName(), before.secondName()),
                         Wire.coordinate(request.getPlace()))
                 .orElseThrow(Wire::stale));
     }

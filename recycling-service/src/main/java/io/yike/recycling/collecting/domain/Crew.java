@@ -1,5 +1,7 @@
 package io.yike.recycling.collecting.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.Span;
 import io.yike.recycling.pickups.domain.CatalogueItem;
@@ -33,8 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// @param retiredAt null while it is active
 public record Crew(
         UUID id,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         Coordinate depot,
         UUID plantId,
         Opening shift,
@@ -49,7 +50,8 @@ public record Crew(
         boolean worksOnHolidays,
         Instant registeredAt,
         int version,
-        @Nullable Instant retiredAt) {
+        @Nullable Instant retiredAt)
+        implements Named {
 
     public Crew {
         materials = Set.copyOf(materials);

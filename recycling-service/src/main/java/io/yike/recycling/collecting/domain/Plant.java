@@ -1,5 +1,7 @@
 package io.yike.recycling.collecting.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.travel.Coordinate;
 import java.time.Instant;
 import java.util.UUID;
@@ -11,9 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param retiredAt null while it is active
 public record Plant(
         UUID id,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         Coordinate place,
         Instant registeredAt,
         int version,
-        @Nullable Instant retiredAt) {}
+        @Nullable Instant retiredAt) implements Named {}

@@ -1,7 +1,7 @@
 package io.yike.recycling.custody.adapter;
 
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.wire.WireValues;
-import io.yike.recycling.custody.KnownHolders.HolderNames;
 import io.yike.recycling.custody.domain.CustodyEntry;
 import io.yike.recycling.custody.domain.Holder;
 import io.yike.recycling.pickups.domain.Line;
@@ -21,7 +21,7 @@ final class CertificatePage {
 
     private CertificatePage() {}
 
-    static String of(Pickup pickup, List<CustodyEntry> entries, Map<Holder, HolderNames> names, ZoneId zone) {
+    static String of(Pickup pickup, List<CustodyEntry> entries, Map<Holder, BilingualName> names, ZoneId zone) {
         StringBuilder rows = new StringBuilder();
         for (CustodyEntry entry : entries) {
             rows.append("<tr><td>")
@@ -82,11 +82,11 @@ final class CertificatePage {
         return null;
     }
 
-    private static String holder(Holder holder, Map<Holder, HolderNames> names) {
-        HolderNames known = names.get(holder);
+    private static String holder(Holder holder, Map<Holder, BilingualName> names) {
+        BilingualName known = names.get(holder);
         return known == null
                 ? escapeHtml(holder.name())
-                : escapeHtml(known.name()) + nextLine(known.secondName()) + nextLine(holder.name());
+                : escapeHtml(known.first()) + nextLine(known.second()) + nextLine(holder.name());
     }
 
     private static String nextLine(@Nullable String text) {

@@ -11,6 +11,7 @@ import io.yike.contracts.recycling.model.PlantBalanceJson;
 import io.yike.contracts.recycling.model.StreamBalanceJson;
 import io.yike.contracts.recycling.model.WasteStreamJson;
 import io.yike.kit.idempotency.Idempotency;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.page.Page;
 import io.yike.kit.problem.Stripped;
@@ -22,7 +23,6 @@ import io.yike.kit.wire.WireValues;
 import io.yike.recycling.RecyclingSettings;
 import io.yike.recycling.custody.Custody;
 import io.yike.recycling.custody.KnownHolders;
-import io.yike.recycling.custody.KnownHolders.HolderNames;
 import io.yike.recycling.custody.RecordCustody;
 import io.yike.recycling.custody.domain.CustodyEntry;
 import io.yike.recycling.custody.domain.CustodyEntry.Goods;
@@ -88,8 +88,8 @@ class CustodyController implements CustodyApi {
                 .holders(holderNames(chain).entrySet().stream()
                         .map(holder -> new CustodyHolderJson(
                                         holder.getKey().name(),
-                                        holder.getValue().name())
-                                .secondName(holder.getValue().secondName()))
+                                        holder.getValue().first())
+                                .secondName(holder.getValue().second()))
                         .toList()));
     }
 
@@ -100,8 +100,8 @@ class CustodyController implements CustodyApi {
         return ResponseEntity.ok(CertificatePage.of(pickup, chain, holderNames(chain), settings.zone()));
     }
 
-    private Map<Holder, HolderNames> holderNames(List<CustodyEntry> chain) {
-        Map<Holder, HolderNames> names = new LinkedHashMap<>();
+    private Map<Holder, BilingualName> holderNames(List<CustodyEntry> chain) {
+        Map<Holder, BilingualName> names = new LinkedHashMap<>();
         chain.stream()
                 .flatMap(entry -> Stream.of(entry.giver(), entry.taker()))
                 .distinct()

@@ -1,6 +1,7 @@
 package io.yike.recycling.imports.items;
 
 import io.yike.facts.CityFacts;
+import io.yike.kit.name.BilingualName;
 import io.yike.payments.Money;
 import io.yike.recycling.imports.ImportReport;
 import io.yike.recycling.imports.ListedTexts;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Imports bulky items with their fees. An existing item is found by its name, and keeps what the file does not say.
@@ -60,7 +60,7 @@ public class ImportItems {
         Map<String, CatalogueItem> byCode = new HashMap<>();
         for (CatalogueItem item : catalogue.listWithRetired()) {
             byCode.put(item.code(), item);
-            Stream.concat(Stream.of(item.name()), Stream.ofNullable(item.secondName()))
+            item.names().all().stream()
                     .forEach(name -> byName.computeIfAbsent(ItemRow.key(name), _ -> new ArrayList<>())
                             .add(item));
         }
@@ -118,7 +118,7 @@ public class ImportItems {
         Set<String> taken = new HashSet<>();
         for (boolean needsBoth : List.of(true, false)) {
             for (ItemRow row : rows) {
-                row.names().stream()
+                row.names().all().stream()
                         .flatMap(name -> byName.getOrDefault(ItemRow.key(name), List.of()).stream())
                         .filter(item -> !matches.containsKey(row) && !taken.contains(item.code()))
                         .filter(item -> !needsBoth
@@ -146,7 +146,7 @@ public class ImportItems {
         return row -> row.common()
                 .map(kind -> kind.scaled(row.fee(), highest.getOrDefault(kind, 0L)))
                 .orElseGet(() -> ItemEstimate.bySize(
-                        row.fee(), lowFee, row.names().stream().anyMatch(ItemColumns.hint("appliance")::isIn)));
+                        row.fee(), lowFee, row.names().all().stream().anyMatch(ItemColumns.hint("appliance")::isIn)));
     }
 
     private CatalogueItem blank(ItemRow row, ItemEstimate estimate, Set<String> codes) {
@@ -159,8 +159,7 @@ public class ImportItems {
         int grams = row.gramsInName().orElse(estimate.grams());
         return new CatalogueItem(
                 code,
-                row.name(),
-                row.secondName(),
+                row.names(),
                 estimate.picture(),
                 estimate.noun(),
                 estimate.kind(),
@@ -184,12 +183,13 @@ public class ImportItems {
         int grams = row.grams(file).filter(_ -> fields.contains("kilograms")).orElse(item.grams());
         return new CatalogueItem(
                 item.code(),
-                item.name(),
-                fields.contains("secondName")
-                                && item.secondName() == null
-                                && item.name().equals(row.name())
-                        ? row.secondName()
-                        : item.secondName(),
+                new BilingualName(
+                        item.name(),
+                        fields.contains("secondName")
+                                        && item.secondName() == null
+                                        && item.name().equals(row.name())
+                                ? row.secondName()
+                                : item.secondName()),
                 item.picture(),
                 joined.isEmpty() || joined.length() > LONGEST_KEYWORDS ? item.keywords() : joined,
                 item.kind(),

@@ -1,6 +1,8 @@
 package io.yike.recycling.imports.items;
 
 import io.yike.facts.CityFacts;
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.recycling.imports.ListedTexts;
 import io.yike.tables.Cells;
 import io.yike.tables.CurrencySigns;
@@ -17,14 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// A usable row of a list of bulky items.
 ///
-/// @param name in the city's first language, as far as the scripts tell
+/// @param names the first is in the city's first language, as far as the scripts tell
 /// @param fee in minor units
 /// @param common the common kind of item that the row names
-record ItemRow(TableRow row, String name, @Nullable String secondName, long fee, Optional<ItemEstimate> common) {
+record ItemRow(TableRow row, BilingualName names, long fee, Optional<ItemEstimate> common) implements Named {
 
     private static final int LONGEST_NAME = 80;
     private static final BigDecimal HIGHEST_FEE = BigDecimal.valueOf(100_000_000);
@@ -53,8 +54,7 @@ record ItemRow(TableRow row, String name, @Nullable String secondName, long fee,
                 String other = isSwapped ? name : second;
                 ItemRow item = new ItemRow(
                         row,
-                        first,
-                        other.isEmpty() || other.equals(first) ? null : other,
+                        new BilingualName(first, other.isEmpty() || other.equals(first) ? null : other),
                         fee.get(),
                         ItemEstimate.findCommon(List.of(name, second)));
                 if (rows.putIfAbsent(key(name), item) != null) {
@@ -112,7 +112,7 @@ record ItemRow(TableRow row, String name, @Nullable String secondName, long fee,
 
     /// Returns the weight limit in the name. That of a washing machine is its load.
     Optional<Integer> gramsInName() {
-        Matcher weight = KILOGRAMS.matcher(ListedTexts.plain(String.join(" ", names())));
+        Matcher weight = KILOGRAMS.matcher(ListedTexts.plain(String.join(" ", names.all())));
         return common.isEmpty() && weight.find()
                 ? Optional.of(1000 * Integer.parseInt(Objects.requireNonNull(weight.group(1))))
                         .filter(grams -> grams > 0)
@@ -123,15 +123,11 @@ record ItemRow(TableRow row, String name, @Nullable String secondName, long fee,
     Map<String, String> values(ListFile file, CityFacts city) {
         Map<String, String> values = new HashMap<>();
         values.put("fee", BigDecimal.valueOf(fee, city.currencyDigits()).toPlainString());
-        values.put("secondName", secondName == null ? "" : secondName);
+        values.put("secondName", Objects.requireNonNullElse(secondName(), ""));
         values.put("keywords", ListFile.cell(row, "keywords"));
         litres(file).ifPresent(litres -> values.put("litres", litres + " l"));
         grams(file).ifPresent(grams -> values.put("kilograms", grams + " g"));
         values.values().removeIf(String::isEmpty);
         return values;
-    }
-
-    List<String> names() {
-        return secondName == null ? List.of(name) : List.of(name, secondName);
     }
 }

@@ -1,6 +1,7 @@
 package io.yike.recycling.imports.points;
 
 import io.yike.kit.id.Ids;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.time.OpeningHours;
 import io.yike.recycling.imports.points.ListedSite.ListedBin;
 import io.yike.recycling.imports.points.PointChange.BinChange;
@@ -107,8 +108,7 @@ class SavePoints {
         if (point == null) {
             writes.newPoints.add(new RecyclingPoint(
                     pointId,
-                    change.name(),
-                    null,
+                    new BilingualName(change.name(), null),
                     site.place(),
                     bins,
                     new OpeningHours(Map.of(), Map.of()),
@@ -120,8 +120,7 @@ class SavePoints {
             writes.edits.add(new Points.Edit(
                     pointId,
                     point.version(),
-                    change.name(),
-                    point.secondName(),
+                    new BilingualName(change.name(), point.secondName()),
                     change.place(),
                     change.isResidentsOnly()));
         }

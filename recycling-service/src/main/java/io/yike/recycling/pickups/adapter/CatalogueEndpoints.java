@@ -7,7 +7,6 @@ import io.yike.contracts.recycling.model.PickupTermsJson;
 import io.yike.kit.http.EntityTag;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
-import io.yike.kit.problem.Stripped;
 import io.yike.kit.security.CurrentCaller;
 import io.yike.kit.security.Role;
 import io.yike.kit.wire.WireValues;
@@ -68,8 +67,8 @@ class CatalogueEndpoints {
         Optional<CatalogueItem> before = catalogue.findAny(itemCode);
         CatalogueItem item = new CatalogueItem(
                 itemCode,
-                Stripped.text(request.getName(), "name"),
-                Wire.updatedText(
+                Wire.names(
+                        request.getName(),
                         request.getSecondName(),
                         before.map(CatalogueItem::secondName).orElse(null)),
                 Wire.updatedText(

@@ -1,5 +1,7 @@
 package io.yike.recycling.pickups.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -15,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param version incremented by each edit
 public record CatalogueItem(
         String code,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         @Nullable String picture,
         @Nullable String keywords,
         ItemKind kind,
@@ -25,7 +26,8 @@ public record CatalogueItem(
         boolean twoPersons,
         Map<Condition, Terms> terms,
         @Nullable Instant retiredAt,
-        int version) {
+        int version)
+        implements Named {
 
     public CatalogueItem {
         terms = Map.copyOf(terms);

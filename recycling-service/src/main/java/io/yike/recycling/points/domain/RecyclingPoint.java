@@ -1,5 +1,7 @@
 package io.yike.recycling.points.domain;
 
+import io.yike.kit.name.BilingualName;
+import io.yike.kit.name.Named;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
 import io.yike.travel.Coordinate;
@@ -18,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 /// @param retiredAt null while it is active
 public record RecyclingPoint(
         UUID id,
-        String name,
-        @Nullable String secondName,
+        BilingualName names,
         Coordinate place,
         List<Bin> bins,
         OpeningHours hours,
         boolean isResidentsOnly,
         Instant registeredAt,
         int version,
-        @Nullable Instant retiredAt) {
+        @Nullable Instant retiredAt)
+        implements Named {
 
     public RecyclingPoint {
         bins = List.copyOf(bins);

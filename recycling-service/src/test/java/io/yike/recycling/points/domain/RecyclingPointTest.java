@@ -2,6 +2,7 @@ package io.yike.recycling.points.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
@@ -21,8 +22,7 @@ class RecyclingPointTest {
     private static RecyclingPoint point(Map<DayOfWeek, List<Opening>> weekly) {
         return new RecyclingPoint(
                 new UUID(0, 1),
-                "Gate",
-                null,
+                new BilingualName("Gate", null),
                 new Coordinate(31, 121),
                 List.of(),
                 new OpeningHours(weekly, Map.of()),

@@ -1,5 +1,6 @@
 package io.yike.webhook.notifications.domain;
 
+import io.yike.kit.name.BilingualName;
 import io.yike.webhook.publishing.domain.Party;
 import io.yike.webhook.publishing.domain.PublicEvent;
 import java.time.Duration;
@@ -127,25 +128,9 @@ public record Notification(
                 endsAt(moment, event, time));
     }
 
-    /// Returns the name of the place for a reader, by the rule of the pages: by script if only one name is Chinese, and
-    /// otherwise the first name for readers of the city's first language.
+    /// Returns the name of the place for a reader.
     public @Nullable String placeIn(String language, String firstLanguage) {
-        return place == null ? null : nameIn(place, secondPlace, language, firstLanguage);
-    }
-
-    /// Chooses between a record's two names, as [#placeIn] does.
-    public static String nameIn(String name, @Nullable String secondName, String language, String firstLanguage) {
-        if (secondName == null) {
-            return name;
-        }
-        boolean readsFirst = isChinese(name) == isChinese(secondName)
-                ? language.equals(firstLanguage)
-                : isChinese(name) == language.equals("zh");
-        return readsFirst ? name : secondName;
-    }
-
-    private static boolean isChinese(String name) {
-        return name.codePoints().anyMatch(Character::isIdeographic);
+        return place == null ? null : new BilingualName(place, secondPlace).in(language, firstLanguage);
     }
 
     /// Returns the key of its texts, without `.title` or `.body`.
