@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -14,13 +15,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every link, anchor, path and type that a Markdown file names exists.
+/// Every link, anchor, path and type that a Markdown file names exists, and the manual stays short.
 class DocumentsTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -35,6 +38,9 @@ class DocumentsTest {
     private static final Pattern TYPE = Pattern.compile("`([A-Z][a-z0-9]+(?:[A-Z][A-Za-z0-9]*)*)[`.]");
     /// A type name in a Java example.
     private static final Pattern JAVA_TYPE = Pattern.compile("\\b([A-Z][a-z]\\w*)\\b");
+
+    private static final Pattern GENERATED = Pattern.compile("(?s)<!-- \\w+ generates everything below this line.*");
+    private static final String OVER_BUDGET = "Hand-written words. To make room, remove a whole section";
 
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern JAVA_TEXT = Pattern.compile("\"[^\"\\n]*\"|//.*");
@@ -102,6 +108,29 @@ class DocumentsTest {
         assertThat(missing(file, Files.readString(file))).as("in %s", document).isEmpty();
     }
 
+    /// The budgets of the English manual add up to 100,000 words.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            docs/*.md           | 27800
+            docs/city/*.md      | 19400
+            docs/integrate/*.md | 13900
+            docs/operate/*.md   | 24100
+            docs/develop/*.md   |  6100
+            docs/decisions/*.md |  8700
+            """)
+    void aFolderOfTheManualStaysWithinItsBudget(String glob, int budget) throws IOException {
+        PathMatcher folder = ROOT.getFileSystem().getPathMatcher("glob:" + glob);
+
+        assertThat(handWrittenWords(folder)).as(OVER_BUDGET).isBetween(1, budget);
+    }
+
+    @Test
+    void theReadmesOfTheModulesStayWithinTheirBudget() throws IOException {
+        PathMatcher readmes = path -> path.endsWith("README.md") && path.getNameCount() > 1 && !path.startsWith("docs");
+
+        assertThat(handWrittenWords(readmes)).as(OVER_BUDGET).isBetween(1, 21_400);
+    }
+
     @Test
     void reportsEachKindOfMistake() throws IOException {
         String text = """
@@ -115,6 +144,17 @@ class DocumentsTest {
         assertThat(missing(ROOT.resolve("README.md"), text))
                 .containsExactly(
                         "gone.md", "CONTRIBUTING.md#gone", "docs/gone.md", "GoneType", "Vanished", "GoneOutbox");
+    }
+
+    private static int handWrittenWords(PathMatcher files) throws IOException {
+        int words = 0;
+        for (Path document : documents) {
+            if (files.matches(document)) {
+                String text = Files.readString(ROOT.resolve(document));
+                words += new StringTokenizer(GENERATED.matcher(text).replaceFirst("")).countTokens();
+            }
+        }
+        return words;
     }
 
     private static List<String> missing(Path file, String text) throws IOException {
