@@ -2,6 +2,7 @@ package io.yike.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.build.GeneratedPage;
 import io.yike.cli.settings.ServiceCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ConfigurationReferenceIT {
 
     private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Path PAGE = CHECKOUT.resolve("docs/operate/configuration.md");
-    private static final String MARKER = "<!-- ConfigurationReferenceIT generates everything below this line. -->\n";
+    private static final GeneratedPage PAGE =
+            new GeneratedPage(CHECKOUT.resolve("docs/operate/configuration.md"), ConfigurationReferenceIT.class);
     private static final Map<Service, ServiceCatalog> CATALOGS = new EnumMap<>(Service.class);
 
     @BeforeAll
@@ -29,16 +30,12 @@ class ConfigurationReferenceIT {
         for (var service : Service.values()) {
             CATALOGS.put(service, ServiceCatalog.of(programs.classPath(service)));
         }
-        if (Boolean.getBoolean("yike.write")) {
-            Files.writeString(PAGE, expectedPage());
-        }
+        PAGE.writeIfRequested(reference().markdown());
     }
 
     @Test
     void isUpToDate() throws IOException {
-        assertThat(PAGE)
-                .as("The page is out of date; regenerate it with -Dyike.write=true")
-                .hasContent(expectedPage());
+        PAGE.assertUpToDate(reference().markdown());
     }
 
     @Test
@@ -50,7 +47,7 @@ class ConfigurationReferenceIT {
 
     @Test
     void namesEveryVariable() throws IOException {
-        String page = Files.readString(PAGE);
+        String page = Files.readString(PAGE.file());
 
         assertThat(CATALOGS.values().stream().flatMap(catalog -> catalog.variables().stream()))
                 .isNotEmpty()
@@ -65,7 +62,7 @@ class ConfigurationReferenceIT {
         try (var in = Files.newBufferedReader(file)) {
             secrets.load(in);
         }
-        String introduction = introduction();
+        String introduction = PAGE.handWritten();
 
         assertThat(secrets.stringPropertyNames()).isNotEmpty().allMatch(key -> introduction.contains("`" + key + "`"));
     }
@@ -81,15 +78,5 @@ class ConfigurationReferenceIT {
 
     private static ConfigurationReference reference() throws IOException {
         return new ConfigurationReference(CATALOGS, new PropertyMeanings(CHECKOUT));
-    }
-
-    private static String introduction() throws IOException {
-        String page = Files.readString(PAGE);
-        assertThat(page).contains(MARKER);
-        return page.substring(0, page.indexOf(MARKER));
-    }
-
-    private static String expectedPage() throws IOException {
-        return introduction() + MARKER + reference().markdown();
     }
 }
