@@ -35,7 +35,8 @@ final class AfterRestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--dismiss",
-            description = "Only clears the alert, after a switchover that lost nothing. The city may be running.")
+            description = "Only clears the alert about lost transactions, after a switchover that lost nothing. The"
+                    + " city may be running.")
     private boolean dismiss;
 
     @Option(

@@ -28,7 +28,13 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "doctor", description = "Checks whether this machine can run Yike, and suggests fixes.")
+@Command(
+        name = "doctor",
+        description = {
+            "Checks whether this machine can run Yike, and suggests fixes.",
+            "It checks PostgreSQL and Redis, and whether PostgreSQL's settings could lose committed transactions.",
+            "It also checks a mini program's settings."
+        })
 final class DoctorCommand implements Callable<Integer> {
 
     private static final long MEBIBYTE = 1 << 20;

@@ -66,7 +66,10 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--currency", paramLabel = "ISO", description = "ISO 4217 code (default: the country's).")
     private @Nullable String currency;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Time zone (default: the country's, if it has one).")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "Time zone (default: the country's, if it has only one). Otherwise init lists its zones.")
     private @Nullable String zone;
 
     @Option(names = "--streets", paramLabel = "FILE", description = "An OpenStreetMap extract (.osm.pbf) of the city.")

@@ -12,7 +12,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "login-link", description = "Prints a link with which a locked-out operator sets a new password.")
+@Command(
+        name = "login-link",
+        description = {
+            "Prints a link with which a locked-out operator sets a new password.",
+            "The city must be running. The link works once, within an hour, and also ends a lockout of the account.",
+            "If there are several operators, the command lists them; run it again with a user name.",
+            "If there is no operator yet, it prints an invitation for the first one.",
+            "With Compose, run `deploy/compose login-link`.",
+            "On Kubernetes, call `POST /v1/password-links` with the operator client's token."
+        })
 final class LoginLinkCommand implements Callable<Integer> {
 
     @Mixin

@@ -28,7 +28,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "logs", description = "Shows the last log lines of one part or of all parts.")
+@Command(
+        name = "logs",
+        description = {
+            "Shows the last log lines of one part or of all parts.",
+            "The lines of all parts are sorted by time.",
+            "Redis uses another log format, so its lines may be missing unless you run `logs redis`."
+        })
 final class LogsCommand implements Callable<Integer> {
 
     private static final int LINES_SHOWN = 200;
@@ -40,7 +46,7 @@ final class LogsCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             arity = "0..1",
-            paramLabel = "service",
+            paramLabel = "SERVICE",
             description = "The part to show, such as order-service (default: all).")
     private @Nullable String part;
 

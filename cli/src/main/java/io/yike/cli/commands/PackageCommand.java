@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "package",
-        description = "Writes the release archive yike-VERSION.tar.gz. Its bin/yike needs only Java 25.")
+        description = {
+            "Writes the release archive yike-VERSION.tar.gz. Its bin/yike needs only Java 25.",
+            "The archive runs offline with a JRE, and includes a list of its components."
+        })
 final class PackageCommand implements Callable<Integer> {
 
     private static final List<String> OTHER_FILES = List.of(

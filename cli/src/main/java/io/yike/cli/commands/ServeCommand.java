@@ -22,7 +22,7 @@ final class ServeCommand implements Callable<Integer> {
     @Mixin
     private DataOption data = new DataOption();
 
-    @Option(names = "--separate", description = "Runs each service in its own process.")
+    @Option(names = "--separate", description = "Runs each service in its own process, instead of all in one JVM.")
     private boolean separate;
 
     private final Console console = new Console(System.out);

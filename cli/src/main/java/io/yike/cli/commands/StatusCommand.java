@@ -12,7 +12,12 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Shows each part's process, address, health and memory.")
+@Command(
+        name = "status",
+        description = {
+            "Shows each part's process, address, health and memory.",
+            "The parts are the services, PostgreSQL, the broker and Redis."
+        })
 final class StatusCommand implements Callable<Integer> {
 
     @Mixin

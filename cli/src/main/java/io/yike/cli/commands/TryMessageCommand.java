@@ -12,13 +12,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "try-message", description = "Sends one test SMS or email through the running city's provider.")
+@Command(
+        name = "try-message",
+        description = {
+            "Sends one test SMS or email through the running city's provider.",
+            "It uses the provider that sends verification codes.",
+            "If the provider refuses, the command prints the error and exits with 1.",
+            "The setup checklist under Settings can send the same test."
+        })
 final class TryMessageCommand implements Callable<Integer> {
 
     @Mixin
     private DataOption data = new DataOption();
 
-    @Parameters(paramLabel = "RECIPIENT", description = "A phone number or an email address.")
+    @Parameters(paramLabel = "RECIPIENT", description = "A phone number such as +8613800138000, or an email address.")
     private String recipient = "";
 
     @Spec

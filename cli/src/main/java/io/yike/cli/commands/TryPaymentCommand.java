@@ -11,7 +11,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "try-payment",
         sortOptions = false,
-        description = "Checks a payment provider's account: you pay the smallest amount, and it is refunded.")
+        description = {
+            "Checks a payment provider's account: you pay the smallest amount, and it is refunded.",
+            "It prints a QR code or link for a real payment of one fen, or of Stripe's minimum.",
+            "It waits up to five minutes for you to pay. The exit code is 0 only if the provider accepts the refund.",
+            "It uses the provider accounts in yike.yaml, or the simulators of a running demo.",
+            "A real city need not be running, and the payment method need not be listed in checkout.ways yet."
+        })
 final class TryPaymentCommand implements Callable<Integer> {
 
     @Mixin
@@ -26,7 +32,8 @@ final class TryPaymentCommand implements Callable<Integer> {
     @Option(
             names = "--merchant",
             paramLabel = "ID",
-            description = "Pays a store's merchant id or token instead of the operator's account.")
+            description = "Pays a store instead of your own account. Give the store's merchant id, or for Alipay its"
+                    + " token. Required if your WeChat Pay account is a service provider account.")
     private String merchant = "";
 
     @Override

@@ -30,7 +30,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "up", description = "Starts everything, loads the demo city, shows one order, and keeps running.")
+@Command(
+        name = "up",
+        description = {
+            "Starts everything, loads the demo city, shows one order, and keeps running.",
+            "Ctrl-C stops everything.",
+            "After kill -9, the processes that it started keep running until the next `up` or `down` on that folder."
+        })
 public final class UpCommand implements AddedCommand {
 
     private static final String CITY_NAME = "禾风";
@@ -63,7 +69,8 @@ public final class UpCommand implements AddedCommand {
     @Option(
             names = "--run",
             paramLabel = "COMMAND",
-            description = "Runs a shell command with YIKE_URL, YIKE_CLIENT_ID and YIKE_CLIENT_SECRET set.")
+            description = "Runs a shell command once the demo is up. It gets YIKE_URL, and a platform's credentials in"
+                    + " YIKE_CLIENT_ID and YIKE_CLIENT_SECRET.")
     private @Nullable String command;
 
     @Option(names = "--no-city", description = "Starts the services without the demo city.")
@@ -74,7 +81,7 @@ public final class UpCommand implements AddedCommand {
             description = "Adds no past orders, bookings, stops or projects to the demo city. --exit implies it.")
     private boolean noSampleData;
 
-    @Option(names = "--separate", description = "Runs each service in its own process.")
+    @Option(names = "--separate", description = "Runs each service in its own process, instead of all in one JVM.")
     private boolean separate;
 
     @Option(
