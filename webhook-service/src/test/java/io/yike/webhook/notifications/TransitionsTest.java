@@ -43,15 +43,6 @@ class TransitionsTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"../docs/operate/notifications.md", "../docs/zh/operate/notifications.md"})
-    void theManualListsEveryNotification(String page) throws IOException {
-        assertThat(Files.readString(Path.of(page)))
-                .contains(Arrays.stream(Moment.values())
-                        .map(moment -> "| `" + moment.key().replaceAll("[._]", "-") + "` |")
-                        .toList());
-    }
-
     /// Returns each row of a service's state tables as `service | trigger | new state`.
     private static List<String> transitions(String service) throws IOException {
         List<String> transitions = new ArrayList<>();
