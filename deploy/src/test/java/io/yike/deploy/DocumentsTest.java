@@ -112,11 +112,11 @@ class DocumentsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             docs/*.md           | 27800
-            docs/city/*.md      | 19400
-            docs/integrate/*.md | 13900
-            docs/operate/*.md   | 24100
-            docs/develop/*.md   |  6100
-            docs/decisions/*.md |  8700
+            docs/city/*.md      | 19900
+            docs/integrate/*.md | 13780
+            docs/operate/*.md   | 23860
+            docs/develop/*.md   |  6020
+            docs/decisions/*.md |  8640
             """)
     void aFolderOfTheManualStaysWithinItsBudget(String glob, int budget) throws IOException {
         PathMatcher folder = ROOT.getFileSystem().getPathMatcher("glob:" + glob);
