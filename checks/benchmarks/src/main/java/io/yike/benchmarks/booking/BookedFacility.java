@@ -17,6 +17,7 @@ import io.yike.booking.facilities.domain.Rules;
 import io.yike.booking.facilities.domain.Unit;
 import io.yike.engines.TemporaryPostgres;
 import io.yike.kit.jdbc.Row;
+import io.yike.kit.name.BilingualName;
 import io.yike.kit.time.Opening;
 import io.yike.kit.time.OpeningHours;
 import io.yike.kit.time.Span;
@@ -244,8 +245,7 @@ public final class BookedFacility implements AutoCloseable {
     private static Facility facility() {
         return new Facility(
                 new UUID(0x7000, 0x8000_0000_0000_0001L),
-                "House",
-                null,
+                new BilingualName("House", null),
                 null,
                 null,
                 null,
