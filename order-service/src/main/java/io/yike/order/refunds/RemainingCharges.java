@@ -96,7 +96,7 @@ final class RemainingCharges {
         }
         long whole = weights.values().stream().mapToLong(Long::longValue).sum();
         if (whole == 0) {
-            return Map.of("", amount);
+            return new TreeMap<>(Map.of("", amount));
         }
         // Rounding the running total makes the parts add up exactly.
         Map<String, Long> parts = new TreeMap<>();
