@@ -6,17 +6,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisabledIfSystemProperty(named = "yike.write", matches = "true")
 class GeneratedPageTest {
 
     private static final String MARKER = "<!-- GeneratedPageTest generates everything below this line. -->\n";
 
     @TempDir
     Path folder;
+
+    private final String requestOfThisRun = System.getProperty("yike.write", "false");
+
+    @BeforeEach
+    void requestNoWriting() {
+        System.setProperty("yike.write", "false");
+    }
+
+    @AfterEach
+    void restoreTheRequest() {
+        System.setProperty("yike.write", requestOfThisRun);
+    }
 
     @Test
     void namesTheFirstOutdatedLineAndLeavesThePageAsItIs() throws IOException {
@@ -34,11 +46,7 @@ class GeneratedPageTest {
         GeneratedPage page = page("# Title\n" + MARKER + "old\n");
 
         System.setProperty("yike.write", "true");
-        try {
-            page.assertUpToDate("new\n");
-        } finally {
-            System.clearProperty("yike.write");
-        }
+        page.assertUpToDate("new\n");
 
         assertThat(page.file()).hasContent("# Title\n" + MARKER + "new\n");
     }
