@@ -91,77 +91,62 @@
         </dependencies>
         <executions>
           <execution>
-            <!-- Generates the interfaces, models and clients of the OpenAPI documents. -->
-            <id>api-types</id>
+            <!-- Most other modules wait for this one, so its generators run side by side. -->
+            <id>generate</id>
             <phase>generate-sources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <mkdir dir="${project.build.directory}/generator-classes"/>
-                <javac srcdir="${project.basedir}/src/build/generator" destdir="${project.build.directory}/generator-classes" classpathref="maven.plugin.classpath" includeantruntime="false">
-                  <compilerarg value="-proc:none"/>
-                </javac>
-                <java classname="io.yike.contracts.build.ApiTypes" dir="${project.basedir}" fork="true" failonerror="true" output="${project.build.directory}/openapi-generator.log" logError="true">
-                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=128m ${jvm.pages} -Dorg.slf4j.simpleLogger.defaultLogLevel=error"/>
-                  <classpath path="${project.build.directory}/generator-classes"/>
-                  <classpath refid="maven.plugin.classpath"/>
-                  <arg file="${project.basedir}"/>
-                  <arg file="${project.build.directory}/generated-sources"/>
-                </java>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Generates a record from each event schema. It runs on Maven's JDK, which may be 17. -->
-            <id>event-records</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <mkdir dir="${project.build.directory}/build-classes"/>
-                <javac srcdir="${project.basedir}/src/build/java" destdir="${project.build.directory}/build-classes" classpathref="maven.compile.classpath" includeantruntime="false"/>
-                <uptodate property="unchanged" targetfile="${project.build.directory}/generated-sources/java/io/yike/contracts/event/package-info.java">
-                  <srcfiles dir="${project.basedir}" includes="events/*.schema.json src/build/** pom.xml"/>
-                  <srcfiles file="${project.basedir}/../pom.xml"/>
-                </uptodate>
-                <java unless:set="unchanged" xmlns:unless="ant:unless" classname="io.yike.contracts.build.EventRecords" fork="true" logError="true" failonerror="true">
-                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
-                  <classpath path="${project.build.directory}/build-classes"/>
-                  <classpath refid="maven.compile.classpath"/>
-                  <arg file="${project.basedir}/events"/>
-                  <arg file="${project.build.directory}/generated-sources/java"/>
-                </java>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Writes self-contained OpenAPI documents: one per service, and a combined one. -->
-            <id>bundles</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <uptodate property="unchanged" targetfile="${project.build.directory}/generated-resources/bundled/yike.yaml">
-                  <srcfiles dir="${project.basedir}" includes="openapi/*.yaml access/*.yaml events/* src/build/** pom.xml"/>
-                  <srcfiles file="${project.basedir}/../pom.xml"/>
-                </uptodate>
-                <concat unless:set="unchanged" xmlns:unless="ant:unless" destfile="${project.build.directory}/generated-resources/access/access.yaml" binary="true">
-                  <fileset dir="${project.basedir}/access" includes="*.yaml"/>
-                </concat>
-                <java unless:set="unchanged" xmlns:unless="ant:unless" classname="io.yike.contracts.build.Bundles" fork="true" logError="true" failonerror="true">
-                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
-                  <classpath path="${project.build.directory}/build-classes"/>
-                  <classpath refid="maven.compile.classpath"/>
-                  <arg file="${project.basedir}"/>
-                  <arg file="${project.build.directory}/generated-resources/bundled"/>
-                  <arg file="${project.build.directory}/generated-resources/access/access.yaml"/>
-                </java>
+                <parallel>
+                  <sequential>
+                    <!-- The interfaces, models and clients of the OpenAPI documents. -->
+                    <mkdir dir="${project.build.directory}/generator-classes"/>
+                    <javac srcdir="${project.basedir}/src/build/generator" destdir="${project.build.directory}/generator-classes" classpathref="maven.plugin.classpath" includeantruntime="false">
+                      <compilerarg value="-proc:none"/>
+                    </javac>
+                    <java classname="io.yike.contracts.build.ApiTypes" dir="${project.basedir}" fork="true" failonerror="true" output="${project.build.directory}/openapi-generator.log" logError="true">
+                      <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=128m ${jvm.pages} -Dorg.slf4j.simpleLogger.defaultLogLevel=error"/>
+                      <classpath path="${project.build.directory}/generator-classes"/>
+                      <classpath refid="maven.plugin.classpath"/>
+                      <arg file="${project.basedir}"/>
+                      <arg file="${project.build.directory}/generated-sources"/>
+                    </java>
+                  </sequential>
+                  <sequential>
+                    <mkdir dir="${project.build.directory}/build-classes"/>
+                    <javac srcdir="${project.basedir}/src/build/java" destdir="${project.build.directory}/build-classes" classpathref="maven.compile.classpath" includeantruntime="false"/>
+                    <!-- A record for each event schema. -->
+                    <uptodate property="records.unchanged" targetfile="${project.build.directory}/generated-sources/java/io/yike/contracts/event/package-info.java">
+                      <srcfiles dir="${project.basedir}" includes="events/*.schema.json src/build/** pom.xml"/>
+                      <srcfiles file="${project.basedir}/../pom.xml"/>
+                    </uptodate>
+                    <java unless:set="records.unchanged" xmlns:unless="ant:unless" classname="io.yike.contracts.build.EventRecords" fork="true" logError="true" failonerror="true">
+                      <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                      <classpath path="${project.build.directory}/build-classes"/>
+                      <classpath refid="maven.compile.classpath"/>
+                      <arg file="${project.basedir}/events"/>
+                      <arg file="${project.build.directory}/generated-sources/java"/>
+                    </java>
+                    <!-- Self-contained OpenAPI documents: one per service, and a combined one. -->
+                    <uptodate property="bundles.unchanged" targetfile="${project.build.directory}/generated-resources/bundled/yike.yaml">
+                      <srcfiles dir="${project.basedir}" includes="openapi/*.yaml access/*.yaml events/* src/build/** pom.xml"/>
+                      <srcfiles file="${project.basedir}/../pom.xml"/>
+                    </uptodate>
+                    <concat unless:set="bundles.unchanged" xmlns:unless="ant:unless" destfile="${project.build.directory}/generated-resources/access/access.yaml" binary="true">
+                      <fileset dir="${project.basedir}/access" includes="*.yaml"/>
+                    </concat>
+                    <java unless:set="bundles.unchanged" xmlns:unless="ant:unless" classname="io.yike.contracts.build.Bundles" fork="true" logError="true" failonerror="true">
+                      <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                      <classpath path="${project.build.directory}/build-classes"/>
+                      <classpath refid="maven.compile.classpath"/>
+                      <arg file="${project.basedir}"/>
+                      <arg file="${project.build.directory}/generated-resources/bundled"/>
+                      <arg file="${project.build.directory}/generated-resources/access/access.yaml"/>
+                    </java>
+                  </sequential>
+                </parallel>
               </target>
             </configuration>
           </execution>
