@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
@@ -259,22 +258,47 @@ class PointListsIT extends RecyclingTestBase {
         }
 
         @Test
+        void aCorrectedVolumeStaysWhenTheScheduleOrTheCountChanges() {
+            String file = String.join("\n", lines());
+            upload(false, file);
+            decideByHand();
+
+            upload(false, file.replace(",1,660,weekly", ",1,660,daily"));
+            upload(false, file.replace(",1,660,weekly", ",2,660,daily"));
+
+            assertThat(litresAt("A")).containsExactlyInAnyOrder(1100, 660);
+        }
+
+        @Test
+        void oneOfSeveralBinsGetsTheVolumeOfItsNeighbour() {
+            String row = "\n" + street + " A," + north + ",121.47101,glass,%d,%d,weekly";
+            upload(false, lines().getFirst() + row.formatted(2, 240) + row.formatted(1, 660));
+
+            upload(false, lines().getFirst() + row.formatted(1, 240) + row.formatted(2, 660));
+
+            assertThat(litresAt("A")).containsExactlyInAnyOrder(240, 660, 660);
+        }
+
+        private List<Integer> litresAt(String point) {
+            return jdbc.sql("""
+                    SELECT volume_litres FROM recycling_bin JOIN recycling_point USING (point_id)
+                    WHERE name = ? AND removed_at IS NULL""")
+                    .param(street + " " + point)
+                    .query(Row.to(row -> row.integer("volume_litres")))
+                    .list();
+        }
+
+        @Test
         void aRemovedBinStaysRemovedWhenItsNeighbourChanges() {
             String file = String.join("\n", lines());
             upload(false, file);
             decideByHand();
-            Supplier<List<Integer>> litres = () -> jdbc.sql("""
-                    SELECT volume_litres FROM recycling_bin JOIN recycling_point USING (point_id)
-                    WHERE name = ? AND removed_at IS NULL""")
-                    .param(street + " B")
-                    .query(Row.to(row -> row.integer("volume_litres")))
-                    .list();
 
             upload(false, file.replace(",2,240,", ",2,360,"));
-            assertThat(litres.get()).containsExactly(360);
+            assertThat(litresAt("B")).containsExactly(360);
 
             upload(false, file.replace(",2,240,", ",3,360,"));
-            assertThat(litres.get()).containsExactly(360, 360);
+            assertThat(litresAt("B")).containsExactly(360, 360);
         }
 
         @Override

@@ -86,13 +86,7 @@ class ComparePoints {
                         case "name" -> !listedName.equals(point.name());
                         case ListedAccess.FIELD -> !Objects.equals(site.isResidentsOnly(), point.isResidentsOnly());
                         case "place" -> point.place().metresTo(site.place()) > PointChange.MOVED_METRES;
-                        default ->
-                            listedBins.stream()
-                                    .anyMatch(bin -> bin.listed().field().equals(field)
-                                            ? bin.changesAnything()
-                                            : bin.stored() == null
-                                                    && field.startsWith(
-                                                            bin.listed().field() + " #"));
+                        default -> listedBins.stream().anyMatch(bin -> bin.differsIn(field));
                     });
             String name = point == null || fields.contains("name") ? listedName : point.name();
             Coordinate place = point == null || fields.contains("place") ? site.place() : point.place();

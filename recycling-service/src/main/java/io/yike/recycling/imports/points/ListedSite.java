@@ -5,7 +5,6 @@ import io.yike.recycling.points.domain.Sensor;
 import io.yike.recycling.schedules.domain.Schedule;
 import io.yike.tables.TableRow;
 import io.yike.travel.Coordinate;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,17 +43,36 @@ record ListedSite(
             return "bins of " + material.code();
         }
 
-        private String text() {
-            return Stream.of(
-                            material.code(),
-                            litres,
-                            schedule == null ? null : ListedSchedules.code(schedule),
-                            sensor == null ? null : sensor.externalId(),
-                            sensor == null ? null : sensor.emptyMillimetres(),
-                            sensor == null ? null : sensor.fullMillimetres())
-                    .filter(Objects::nonNull)
-                    .map(String::valueOf)
-                    .collect(Collectors.joining(" "));
+        String litresField() {
+            return "litres of " + material.code();
+        }
+
+        String scheduleField() {
+            return "schedule of " + material.code();
+        }
+
+        String sensorField() {
+            return "sensor of " + material.code();
+        }
+
+        /// Returns what the file says about the bin, by field.
+        private Map<String, String> values() {
+            Map<String, String> values = new HashMap<>();
+            if (litres != null) {
+                values.put(litresField(), litres.toString());
+            }
+            if (schedule != null) {
+                values.put(scheduleField(), ListedSchedules.code(schedule));
+            }
+            if (sensor != null) {
+                values.put(
+                        sensorField(),
+                        Stream.of(sensor.externalId(), sensor.emptyMillimetres(), sensor.fullMillimetres())
+                                .filter(Objects::nonNull)
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(" ")));
+            }
+            return values;
         }
     }
 
@@ -63,13 +81,16 @@ record ListedSite(
         return number + " " + degrees();
     }
 
-    /// Returns the site's values by field. The bins of each material are one value, and each bin also has a
-    /// field that says only that it exists.
+    /// Returns the site's values by field. The bins of a material share a field for their volumes, one for their
+    /// schedules and one for their sensors. Each bin also has a field that says only that it exists.
     Map<String, String> values() {
-        Map<String, String> values = new HashMap<>(bins().stream()
-                .sorted(Comparator.comparing(ListedBin::text))
+        Map<String, String> values = new HashMap<>();
+        bins().stream()
+                .flatMap(bin -> bin.values().entrySet().stream())
+                .sorted(Map.Entry.comparingByValue())
                 .collect(Collectors.groupingBy(
-                        ListedBin::field, Collectors.mapping(ListedBin::text, Collectors.joining(", ")))));
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())))
+                .forEach((field, ofBins) -> values.put(field, asOneValue(ofBins)));
         existenceFields().forEach((field, bin) -> values.put(field, "+1"));
         values.put("place", degrees());
         values.put("name", name);
@@ -77,6 +98,11 @@ record ListedSite(
             values.put(ListedAccess.FIELD, isResidentsOnly.toString());
         }
         return values;
+    }
+
+    /// Equal bins have one value, so that one more of them changes nothing about the others.
+    private static String asOneValue(List<String> ofBins) {
+        return ofBins.stream().distinct().count() == 1 ? ofBins.getFirst() : String.join(", ", ofBins);
     }
 
     /// Numbers the bins of each material, so that a file with one more has one more field.

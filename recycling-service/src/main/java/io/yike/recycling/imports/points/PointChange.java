@@ -48,6 +48,25 @@ record PointChange(
             return stored == null || editsBin() || sensor != null;
         }
 
+        /// Returns the part of a stored bin's change that is in these fields.
+        BinChange within(Set<String> fields) {
+            return new BinChange(
+                    new ListedBin(
+                            listed.material(),
+                            fields.contains(listed.litresField()) ? listed.litres() : null,
+                            fields.contains(listed.scheduleField()) ? listed.schedule() : null,
+                            listed.sensor()),
+                    stored,
+                    fields.contains(listed.sensorField()) ? sensor : null);
+        }
+
+        /// Whether the stored bin has another value in this field of [ListedSite#values], or is missing.
+        boolean differsIn(String field) {
+            return stored == null
+                    ? field.startsWith(listed.field() + " #")
+                    : within(Set.of(field)).changesAnything();
+        }
+
         boolean editsBin() {
             return stored != null
                     && ((listed.litres() != null && listed.litres() != stored.volumeLitres())
@@ -115,8 +134,9 @@ record PointChange(
         });
         List<BinChange> applied = new ArrayList<>();
         for (BinChange bin : listed) {
-            String field = bin.listed().field();
-            if (bin.stored() == null ? gained.remove(field) : fields.contains(field) || !bin.changesAnything()) {
+            if (bin.stored() != null) {
+                applied.add(bin.within(fields));
+            } else if (gained.remove(bin.listed().field())) {
                 applied.add(bin);
             }
         }
