@@ -5150,7 +5150,7 @@ components:
         departedAt: {type: string, format: date-time, description: When the assigned worker left. Absent while there is none.}
         assignedToCaller: {type: boolean, description: 'True if the caller is the assigned worker. Default: false.'}
         needsCode: {type: boolean, description: 'True if the worker needs the resident''s access code to record the arrival: the resident booked and paid online, and the visit has not started. Default: false.'}
-        unpaidNoShow: {type: boolean, description: 'True for a `no_show` whose fee was never paid. Reviving it needs `cashReceived`. Default: false.'}
+        unpaidNoShow: {type: boolean, description: 'True for a `no_show` whose fee was never paid, or was released because missing the visit was free. Reviving it needs `cashReceived`. Default: false.'}
         workerAbsent: {type: boolean, description: 'True if the booking was cancelled for free because no worker came in time. Default: false.'}
         bookedResourceId: {type: string, format: uuid, description: 'The service that the resident booked, if the office has sent a substitute since. Its prices still apply, and cancelling is free.'}
         lastDateAt: {type: string, format: date-time, description: The start of the last date of the visit's series. Absent without a series.}

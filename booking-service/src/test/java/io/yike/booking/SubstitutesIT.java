@@ -70,6 +70,35 @@ class SubstitutesIT extends AtHome {
     }
 
     @Test
+    void missingASubstituteIsFreeButLettingHerInAfterAllIsPaidOnce() {
+        UUID id = paidVisit(0, 2);
+        ok(substitute(id, zhou));
+        at(0);
+        ok(depart(keeper, id));
+        at(0.25);
+        ok(keeper.post(path(id) + "/visit/absence"));
+        awaitNothingPaid(id);
+
+        assertThat(keeper.get(path(id)).text("/visit/unpaidNoShow")).isEqualTo("true");
+        assertThat(keeper.post(path(id) + "/hand-out", Map.of()).code()).isEqualTo("payment_required");
+        ok(keeper.post(path(id) + "/hand-out", Map.of("cashReceived", true)));
+        finish(id);
+
+        await(id, "/payments/1/state", "captured");
+        assertThat(asAnn.get(path(id)).text("/charges/fee/amount")).isEqualTo("8000");
+    }
+
+    @Test
+    void endsTheSubstitutionWhenTheBookedWorkerReturns() {
+        UUID id = paidVisit(0, 2);
+        ok(substitute(id, zhou));
+
+        ok(substitute(id, cleaning));
+
+        assertThat(asAnn.get(path(id)).text("/visit/bookedResourceId")).isEmpty();
+    }
+
+    @Test
     void pricesAMoveAndAnExtensionAsTheResidentBookedThem() {
         UUID id = paidVisit(0, 2);
         ok(substitute(id, zhou));

@@ -83,27 +83,30 @@ public class CounterPayments {
                 .collect(Collectors.toSet());
     }
 
-    /// Whether a missing payment prevents the hand-out. A no-show can still be handed out. Its payments are
-    /// settled by then, so it counts as paid if it has any that was neither refused nor an abandoned checkout.
+    /// Whether a missing payment prevents the hand-out. A no-show can still be handed out.
     public boolean blocksHandOut(Booking booking) {
         return booking.state() instanceof BookingState.NoShow
                 ? isUnpaidNoShow(booking, paymentsOf(booking))
                 : isUnpaid(booking);
     }
 
-    /// Whether the booking is a no-show whose price was never paid.
+    /// Whether the booking is a no-show whose price has to be paid before it is revived.
     public static boolean isUnpaidNoShow(Booking booking, List<Payment> ofBooking) {
         return booking.state() instanceof BookingState.NoShow
                 && booking.charges() != null
                 && ofBooking.stream()
-                        .allMatch(it -> it.state() instanceof PaymentState.Refused || isAbandonedCheckout(booking, it));
+                        .allMatch(it -> it.state() instanceof PaymentState.Refused
+                                || (booking.isVisit() && isAbandonedOrReleased(it)));
     }
 
-    /// Whether the resident of a visit began to pay online, and then chose to pay the worker.
-    private static boolean isAbandonedCheckout(Booking booking, Payment payment) {
-        return booking.isVisit()
-                && (payment.state() instanceof PaymentState.Doubtful
-                        || payment.state() instanceof PaymentState.NeverHeld);
+    /// A visit's resident may begin to pay online, and then choose to pay the worker. A fee is released if missing the
+    /// visit was free, but a worker who is let in after all does the whole work.
+    private static boolean isAbandonedOrReleased(Payment payment) {
+        return switch (payment.state()) {
+            case PaymentState.Doubtful _, PaymentState.NeverHeld _, PaymentState.Releasing _, PaymentState.Released _ ->
+                true;
+            default -> false;
+        };
     }
 
     /// Records the fee and the deposit of a locked booking as held. This happens in the caller's transaction, so
@@ -123,7 +126,7 @@ public class CounterPayments {
     }
 
     /// Makes a no-show's charges fit its revival. A fee that the no-show did not cost stays uncharged, unless it was
-    /// never paid.
+    /// never paid, or is that of a visit.
     ///
     /// @param isCashReceived whether the keeper has received the deposit, and a fee that was never paid
     public Booking settleRevival(Booking noShow, boolean isCashReceived) {

@@ -19,11 +19,13 @@ public class Substitutions {
         this.jdbc = jdbc;
     }
 
-    /// Gives a locked visit to another service. A later substitution keeps the service that was booked first.
+    /// Gives a locked visit to another service. A later substitution keeps the service that was booked first, and
+    /// a return to that service ends the substitution.
     void add(Booking booking, UUID substituteId) {
         jdbc.sql("""
                 with line as (update booking_line set resource_id = :substituteId where booking_id = :id)
-                update booking set booked_resource_id = coalesce(booked_resource_id, :formerId) where id = :id
+                update booking set booked_resource_id = nullif(coalesce(booked_resource_id, :formerId), :substituteId)
+                where id = :id
                 """)
                 .param("id", booking.id())
                 .param("substituteId", substituteId)
