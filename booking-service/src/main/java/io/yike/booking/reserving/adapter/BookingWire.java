@@ -206,7 +206,7 @@ class BookingWire {
                                 : null)
                 .dueAtCounter(
                         (charges != null && CounterPayments.isUnpaid(booking, paid))
-                                ? Prices.of(charges.approved().fee().plus(charges.deposit()))
+                                ? Prices.of(charges.dueAtCounter())
                                 : null)
                 .kept(
                         booking.state() instanceof Cancelled(Money kept, var _, var _) && kept != null

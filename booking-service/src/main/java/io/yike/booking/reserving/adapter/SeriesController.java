@@ -8,6 +8,7 @@ import io.yike.booking.reserving.ConfirmSeries;
 import io.yike.booking.reserving.CounterPayments;
 import io.yike.booking.reserving.domain.Booking;
 import io.yike.booking.reserving.domain.BookingState;
+import io.yike.booking.reserving.domain.Charges;
 import io.yike.booking.reserving.domain.Decision;
 import io.yike.booking.reserving.domain.KeeperRefusal;
 import io.yike.booking.wire.Prices;
@@ -173,7 +174,7 @@ class SeriesController implements SeriesApi {
                         .filter(booking ->
                                 booking.state() instanceof BookingState.Held || unpaid.contains(booking.id()))
                         .flatMap(booking -> Stream.ofNullable(booking.charges()))
-                        .map(charges -> charges.fee().plus(charges.deposit()))
+                        .map(Charges::dueAtCounter)
                         .reduce(Money::plus)
                         .map(Prices::of)
                         .orElse(null));

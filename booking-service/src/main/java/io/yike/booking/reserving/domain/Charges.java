@@ -191,6 +191,11 @@ public record Charges(
         return requested == null ? this : after(requested);
     }
 
+    /// The cash that pays for the booking. Taking it also approves a requested time.
+    public Money dueAtCounter() {
+        return approved().fee().plus(deposit);
+    }
+
     /// Returns these charges, or null if nothing is charged, because a free booking stores null.
     public @Nullable Charges orNull() {
         return fee.isZero() && deposit.isZero() && approved().fee().isZero() ? null : this;

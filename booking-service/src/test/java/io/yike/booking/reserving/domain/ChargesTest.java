@@ -44,6 +44,14 @@ class ChargesTest {
     }
 
     @Test
+    void asksAtTheCounterForTheRequestedTimeAndTheDeposit() {
+        var charges =
+                new Charges(yuan(2000), yuan(500), List.of(), yuan(0), yuan(0), 0, new Charges.Change(1000, 1000, 0));
+
+        assertThat(charges.dueAtCounter()).isEqualTo(yuan(3500));
+    }
+
+    @Test
     void refundsLessForALaterCancellation() {
         Charges charges = charges(new Charges.PricedLine(pricing(2000, 0, 0, refund(24, 50), refund(48, 100)), 1));
 
