@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -263,6 +265,33 @@ class LendingImportsIT extends AtTheToolShed {
         @BeforeEach
         void addDrills() {
             drills = facility.items("D", 260);
+        }
+
+        @ParameterizedTest
+        @CsvSource({"2001-01-01, 0 0 0 removed_since", "2999-01-01, 1 0 0"})
+        void recognisesAnErasedBorrowerWhomNoImportNotedOnlyIfOlderThanTheHashes(
+                String since, String expected, @Autowired JdbcClient database) {
+            String ana = keeper.post(shed.path + "/borrowers", Map.of("name", "Ana Silva"))
+                    .text("/residentId");
+            database.sql("update member set borrower_since = ?::timestamptz where resident_id = ?::uuid")
+                    .params(since, ana)
+                    .update();
+            assertThat(keeper.delete(shed.path + "/borrowers/" + ana).status()).isEqualTo(204);
+
+            assertThat(outcome(upload(true, lines().subList(0, 2))).strip()).isEqualTo(expected);
+        }
+
+        @Test
+        void aNewLoanFindsABorrowerWhoseNameWasCorrected() {
+            upload(false, lines().subList(0, 2));
+            String ana = list(shed.path + "/borrowers", "/residentId").getFirst();
+            assertThat(keeper.put(shed.path + "/borrowers/" + ana, Map.of("name", "Anna da Silva"))
+                            .status())
+                    .isEqualTo(200);
+
+            upload(false, lines().getFirst() + "\nD-5,Ana Silva," + day(4));
+
+            assertThat(list("/v1/bookings", "/residentName")).containsExactly("Anna da Silva", "Anna da Silva");
         }
 
         @Test

@@ -2,11 +2,13 @@ package io.yike.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.yike.dispatch.erasure.PersonalData;
 import io.yike.kit.security.Role;
 import io.yike.kit.testing.ApiClient;
 import io.yike.kit.testing.ApiResponse;
 import io.yike.kit.testing.EditedListRules;
 import io.yike.kit.testing.Tokens;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -157,6 +159,19 @@ class CourierImportsIT extends Journey {
                     .param(town.fleetId)
                     .query()
                     .listOfRows();
+        }
+
+        @Test
+        void anErasedCourierFromAnImportWithoutHashesDoesNotReturn(@Autowired PersonalData personalData) {
+            upload(false, lines().subList(0, 2));
+            database.sql("DELETE FROM imported_row").update();
+            database.sql("UPDATE courier SET registered_at = '2001-01-01' WHERE fleet_id = ?")
+                    .param(town.fleetId)
+                    .update();
+            assertThat(personalData.eraseCouriersInactiveSince(Instant.parse("2002-01-01T00:00:00Z")))
+                    .isOne();
+
+            assertThat(upload(true, lines().subList(0, 2)).body()).contains("removed_since");
         }
 
         @Test

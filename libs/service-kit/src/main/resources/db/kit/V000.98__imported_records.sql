@@ -1,5 +1,9 @@
 -- What earlier imports said, as keyed hashes, so that an old file does not undo a later decision.
-CREATE TABLE import_secret (secret uuid PRIMARY KEY DEFAULT gen_random_uuid());
+CREATE TABLE import_secret (
+    secret     uuid PRIMARY KEY DEFAULT gen_random_uuid(),
+    -- Imports before this time left no hashes.
+    created_at timestamptz NOT NULL DEFAULT now()
+);
 INSERT INTO import_secret DEFAULT VALUES;
 
 -- The record that a row of a list was. It is null after the record's erasure.

@@ -265,6 +265,20 @@ class ProgrammeMembersIT extends ProgrammeJourney {
     }
 
     @Test
+    void aListBringsBackNoErasedMemberWhoIsOlderThanTheHashes() {
+        UUID programmeId = programme(meals());
+        enrol(programmeId, accountId, Map.of("name", "王秀兰", "reference", "A-1"));
+        jdbc.sql("update programme_member set added_at = '2001-01-01' where resident_id = ?")
+                .param(accountId)
+                .update();
+        expect(201, asOperator().post("/v1/erasures", Map.of("residentId", accountId)));
+
+        upload(programmeId, "", LIST);
+
+        assertThat(byName(programmeId)).containsOnlyKeys("陈德福", "赵桂芳");
+    }
+
+    @Test
     void anOldListBringsBackNoErasedMember() {
         UUID programmeId = programme(meals());
         accounts("\"+8613800000001\": \"" + accountId + "\"");

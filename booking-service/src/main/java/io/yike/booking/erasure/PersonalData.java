@@ -1,10 +1,10 @@
 package io.yike.booking.erasure;
 
+import io.yike.booking.facilities.Borrowers;
 import io.yike.contracts.event.ResidentForgottenByBooking;
 import io.yike.kit.event.Outbox;
 import io.yike.kit.event.OutgoingEvent;
 import io.yike.kit.jdbc.Row;
-import io.yike.tables.lists.EarlierImports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +19,10 @@ public class PersonalData {
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
+    private final Borrowers borrowers;
 
-    PersonalData(JdbcClient jdbc, Outbox outbox) {
+    PersonalData(JdbcClient jdbc, Outbox outbox, Borrowers borrowers) {
+        this.borrowers = borrowers;
         this.jdbc = jdbc;
         this.outbox = outbox;
     }
@@ -111,7 +113,7 @@ public class PersonalData {
     /// Moves the resident's history to an anonymous id, and deletes notes, photos, the addresses of visits,
     /// memberships, mandates and calendar links.
     void erase(UUID residentId, UUID anonymousId) {
-        EarlierImports.erase(jdbc, List.of(residentId));
+        borrowers.markErased(residentId);
         for (String statement : List.of(
                 "delete from member where resident_id = :id",
                 "delete from wrong_borrower_name where resident_id = :id",

@@ -5,6 +5,7 @@ import io.yike.facts.PhoneNumbers;
 import io.yike.kit.id.Ids;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
+import io.yike.tables.lists.EarlierImports;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -276,6 +277,25 @@ public class Borrowers {
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// Returns the name under which imports remember a facility's list of borrowers.
+    public static String importedList(UUID facilityId) {
+        return "borrowers " + facilityId;
+    }
+
+    /// Keeps imports from bringing back a resident's records. Call it before they are erased.
+    public void markErased(UUID residentId) {
+        EarlierImports.erase(jdbc, List.of(residentId));
+        jdbc.sql(BORROWERS + "and resident_id = :id")
+                .param("id", residentId)
+                .query(Row.to(Borrowers::borrower))
+                .list()
+                .forEach(borrower -> EarlierImports.markErased(
+                        jdbc,
+                        importedList(borrower.facilityId()),
+                        borrower.details().keys(),
+                        borrower.createdAt()));
     }
 
     private static Borrower borrower(Row row) throws SQLException {

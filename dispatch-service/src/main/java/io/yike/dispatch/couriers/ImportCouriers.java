@@ -232,7 +232,17 @@ public class ImportCouriers {
     }
 
     private static String key(ListedCourier listed) {
-        return comparable(listed.name()) + ' ' + listed.phone();
+        return key(listed.name(), listed.phone());
+    }
+
+    /// Returns the text by which the next file's row is recognised as this courier's.
+    public static String key(String name, @Nullable String phone) {
+        return comparable(name) + ' ' + phone;
+    }
+
+    /// Returns the name under which imports remember a fleet's list.
+    public static String importedList(@Nullable UUID fleetId) {
+        return "couriers " + fleetId;
     }
 
     private static String comparable(String name) {

@@ -1,6 +1,7 @@
 package io.yike.dispatch.erasure;
 
 import io.yike.contracts.event.ResidentForgottenByDispatch;
+import io.yike.dispatch.couriers.ImportCouriers;
 import io.yike.dispatch.proof.domain.ObjectKey;
 import io.yike.dispatch.proof.domain.Photo;
 import io.yike.kit.event.Outbox;
@@ -136,20 +137,33 @@ public class PersonalData {
     ///
     /// @return the number of couriers
     public int eraseCouriersInactiveSince(Instant cutoff) {
-        List<UUID> couriers = jdbc.sql("""
+        record Erased(UUID id, String list, String key, Instant registeredAt) {}
+        List<Erased> erased = jdbc.sql("""
+                WITH inactive AS (
+                    SELECT * FROM courier
+                    WHERE shift_started_at IS NULL AND store_id IS NULL AND coalesce(last_heard_at, registered_at) < :then
+                        AND (name <> :erasedName OR phone IS NOT NULL)
+                    FOR NO KEY UPDATE)
                 UPDATE courier SET name = :erasedName, phone = NULL
-                WHERE shift_started_at IS NULL AND store_id IS NULL AND coalesce(last_heard_at, registered_at) < :then
-                    AND (name <> :erasedName OR phone IS NOT NULL)
-                RETURNING courier_id
+                FROM inactive WHERE courier.courier_id = inactive.courier_id
+                RETURNING inactive.*
                 """)
                 .param("erasedName", ERASED_NAME)
                 .param("then", Row.utc(cutoff))
-                .query(Row.to(row -> row.uuid("courier_id")))
+                .query(Row.to(row -> new Erased(
+                        row.uuid("courier_id"),
+                        ImportCouriers.importedList(row.findUuid("fleet_id").orElse(null)),
+                        ImportCouriers.key(
+                                row.text("name"), row.findText("phone").orElse(null)),
+                        row.instant("registered_at"))))
                 .list();
+        List<UUID> couriers = erased.stream().map(Erased::id).toList();
         jdbc.sql("DELETE FROM courier_position WHERE courier_id = ANY (:couriers)")
                 .param("couriers", couriers.toArray(UUID[]::new))
                 .update();
         EarlierImports.erase(jdbc, couriers);
+        erased.forEach(courier ->
+                EarlierImports.markErased(jdbc, courier.list(), List.of(courier.key()), courier.registeredAt()));
         return couriers.size();
     }
 

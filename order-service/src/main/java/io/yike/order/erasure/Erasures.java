@@ -10,7 +10,6 @@ import io.yike.kit.jdbc.Row;
 import io.yike.kit.jdbc.StatementTimeout;
 import io.yike.kit.json.StoredJson;
 import io.yike.order.erasure.Erasure.State;
-import io.yike.tables.lists.EarlierImports;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
@@ -34,8 +33,10 @@ public class Erasures {
     private final JdbcClient jdbc;
     private final Outbox outbox;
     private final PublishedEventLog publishedEvents;
+    private final List<ErasureListener> listeners;
 
-    Erasures(JdbcClient jdbc, Outbox outbox, PublishedEventLog publishedEvents) {
+    Erasures(JdbcClient jdbc, Outbox outbox, PublishedEventLog publishedEvents, List<ErasureListener> listeners) {
+        this.listeners = listeners;
         this.jdbc = jdbc;
         this.outbox = outbox;
         this.publishedEvents = publishedEvents;
@@ -143,12 +144,7 @@ public class Erasures {
                 delete from standing_order
                 where id in (select standing_order_id from standing_order_meal where order_id = any(:orders))
                 """).param("orders", ids).update();
-        EarlierImports.erase(
-                jdbc,
-                jdbc.sql("delete from programme_member where resident_id = :resident returning id")
-                        .param("resident", residentId)
-                        .query(Row.to(row -> row.uuid("id")))
-                        .list());
+        listeners.forEach(listener -> listener.erase(residentId));
         // An available coupon expires, so that its campaign can issue it again.
         jdbc.sql("""
                 update coupon set resident_id = null, code = null, code_expires_at = null, code_staff_of = '{}',

@@ -3,8 +3,11 @@ package io.yike.order.programmes;
 import io.yike.kit.jdbc.Row;
 import io.yike.kit.page.Cursor;
 import io.yike.kit.wire.WireValues;
+import io.yike.order.erasure.ErasureListener;
+import io.yike.order.programmes.domain.ListedMember;
 import io.yike.order.programmes.domain.Member;
 import io.yike.order.programmes.domain.MemberDetails;
+import io.yike.tables.lists.EarlierImports;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,7 +23,7 @@ import org.springframework.stereotype.Repository;
 
 /// Stores the members of programmes.
 @Repository
-public class Members {
+public class Members implements ErasureListener {
 
     private final JdbcClient jdbc;
 
@@ -187,6 +190,25 @@ public class Members {
                 .param("ids", members.stream().map(Member::id).toArray(UUID[]::new))
                 .param("at", Row.utc(at))
                 .update();
+    }
+
+    /// Returns the name under which imports remember a programme's list.
+    public static String importedList(UUID programmeId) {
+        return "members " + programmeId;
+    }
+
+    @Override
+    public void erase(UUID residentId) {
+        List<Member> erased = jdbc.sql("delete from programme_member where resident_id = :resident returning *")
+                .param("resident", residentId)
+                .query(Row.to(Members::member))
+                .list();
+        EarlierImports.erase(jdbc, erased.stream().map(Member::id).toList());
+        erased.forEach(member -> EarlierImports.markErased(
+                jdbc,
+                importedList(member.programmeId()),
+                ListedMember.of(member.details()).keys(),
+                member.addedAt()));
     }
 
     private static Member member(Row row) throws SQLException {

@@ -4,6 +4,7 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,20 @@ public record Borrower(
     /// @param phone in E.164; it is not verified, and is never looked up among accounts
     /// @param number the member number
     public record Details(
-            String name, @Nullable String phone, @Nullable String number) {}
+            String name, @Nullable String phone, @Nullable String number) {
+
+        /// Returns the text by which an imported row is recognised as this person's.
+        public String key() {
+            return comparable(name) + ' ' + Objects.toString(number, String.valueOf(phone));
+        }
+
+        /// Returns every such text, best first.
+        public List<String> keys() {
+            return number == null || phone == null
+                    ? List.of(key())
+                    : List.of(key(), new Details(name, phone, null).key());
+        }
+    }
 
     /// Returns a name without case, accents, punctuation and spaces.
     public static String comparable(String name) {

@@ -101,12 +101,8 @@ class BorrowerList implements ListKind {
         for (TableRow row : file.rows()) {
             try {
                 Borrower.Details person = read(people, row);
-                String key = ListedPeople.key(person);
-                Borrower known = earlier.find(key)
-                        .flatMap(people::findById)
-                        .or(() -> people.find(person))
-                        .orElse(null);
-                if (known == null && (earlier.had(key) || earlier.wasErased(ListedPeople.keys(person)))) {
+                Borrower known = people.find(person, earlier).orElse(null);
+                if (known == null && (earlier.had(person.key()) || earlier.wasErased(person.keys()))) {
                     throw new UnusableRow("removed_since");
                 }
                 if (known != null && listed.contains(known.residentId())) {
@@ -130,7 +126,7 @@ class BorrowerList implements ListKind {
                         ? borrowers.newBorrower(
                                 facility.id(), person, groups.stream().sorted().toList())
                         : update(known, edited(known, person, changes));
-                earlier.remember(ListedPeople.keys(person), saved.residentId(), values);
+                earlier.remember(person.keys(), saved.residentId(), values);
                 boolean hasNewGroups = groups.size() > saved.groups().size();
                 if (hasNewGroups) {
                     facilities.setGroups(facility.id(), saved.residentId(), Set.copyOf(groups));

@@ -3,6 +3,7 @@ package io.yike.booking.imports.lending;
 import io.yike.booking.facilities.domain.Borrower;
 import io.yike.facts.PhoneNumbers;
 import io.yike.tables.TableRow;
+import io.yike.tables.lists.EarlierImports;
 import io.yike.tables.lists.PersonCells;
 import io.yike.tables.lists.UnusableRow;
 import java.util.HashMap;
@@ -89,26 +90,14 @@ final class ListedPeople {
                 number);
     }
 
-    /// Returns the text by which the next file's row is recognised as this person's.
-    static String key(Borrower.Details person) {
-        return Borrower.comparable(person.name())
-                + ' '
-                + Objects.toString(person.number(), String.valueOf(person.phone()));
-    }
-
-    /// Returns every such text, best first.
-    static List<String> keys(Borrower.Details person) {
-        return person.number() == null || person.phone() == null
-                ? List.of(key(person))
-                : List.of(key(person), key(new Borrower.Details(person.name(), person.phone(), null)));
-    }
-
-    Optional<Borrower> findById(String residentId) {
-        return Optional.ofNullable(byId.get(UUID.fromString(residentId)));
+    /// Finds the borrower whom an earlier file's row with these details meant, even if the record was corrected since.
+    /// Otherwise it searches the present details.
+    Optional<Borrower> find(Borrower.Details person, EarlierImports earlier) {
+        return earlier.find(person.key()).map(UUID::fromString).map(byId::get).or(() -> find(person));
     }
 
     /// Finds the borrower with the member number, or else the one with this name and phone and no other number.
-    Optional<Borrower> find(Borrower.Details person) {
+    private Optional<Borrower> find(Borrower.Details person) {
         String number = person.number();
         Borrower numbered = number == null ? null : byNumber.get(number.toLowerCase(Locale.ROOT));
         if (numbered != null) {

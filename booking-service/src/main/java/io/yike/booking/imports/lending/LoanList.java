@@ -114,7 +114,7 @@ class LoanList implements ListKind {
         Map<String, List<Unit>> unitsByLabel = tools.values().stream()
                 .flatMap(tool -> tool.units().stream())
                 .collect(Collectors.groupingBy(unit -> unit.code().toLowerCase(Locale.ROOT)));
-        EarlierImports earlierPeople = earlier.of("borrowers " + facility.id());
+        EarlierImports earlierPeople = earlier.of(Borrowers.importedList(facility.id()));
         Set<UUID> listed = new HashSet<>();
         List<UUID> unitIds = unitsByLabel.values().stream()
                 .flatMap(List::stream)
@@ -134,14 +134,14 @@ class LoanList implements ListKind {
                 if (listed.contains(unit.id())) {
                     throw new UnusableRow("label_twice");
                 }
-                Optional<Borrower> exact = people.find(person);
+                Optional<Borrower> exact = people.find(person, earlierPeople);
                 Optional<Borrower> known = exact.isPresent() ? exact : people.findByName(person);
                 Resource tool = Objects.requireNonNull(tools.get(unit.resourceId()));
                 Optional<Span> running = runningTime(loansByUnit.get(unit.id()), known);
                 String key = String.join(
                         " ",
                         unit.id().toString(),
-                        ListedPeople.key(person),
+                        person.key(),
                         day(row, "start", dates).map(String::valueOf).orElse(""),
                         day(row, "due", dates).map(String::valueOf).orElse(""));
                 if (running.isEmpty() && earlier.had(key)) {
@@ -154,15 +154,14 @@ class LoanList implements ListKind {
                     if (known.isEmpty() && person.name().isEmpty()) {
                         throw new UnusableRow("name_missing");
                     }
-                    if (known.isEmpty() && earlierPeople.wasErased(ListedPeople.keys(person))) {
+                    if (known.isEmpty() && earlierPeople.wasErased(person.keys())) {
                         throw new UnusableRow("removed_since");
                     }
                     Borrower borrower = known.orElseGet(() -> borrowers.newBorrower(facility.id(), person, List.of()));
                     if (known.isEmpty()) {
                         newBorrowers.add(borrower);
                         people.remember(borrower);
-                        earlierPeople.remember(
-                                ListedPeople.keys(person), borrower.residentId(), ListedPeople.preview(person));
+                        earlierPeople.remember(person.keys(), borrower.residentId(), ListedPeople.preview(person));
                     }
                     added.add(
                             new DeskPlan.Request(borrower, new DeskLoan.Earlier(unit.id(), span.start(), span.end())));

@@ -69,18 +69,20 @@ class CourierImportsController implements CourierImportsApi {
         CourierList reader = new CourierList(city.phoneNumbers());
         return lists.receive(
                 body,
-                upload -> ResponseEntity.ok(lists.run(reader, "couriers " + fleet, upload, (file, earlier) -> {
-                    List<Imported> imported = importCouriers.run(fleet, reader, file, earlier);
-                    return new CourierImportJson(
-                            count(imported, RowEffect.ADDED),
-                            count(imported, RowEffect.CHANGED),
-                            count(imported, RowEffect.UNCHANGED),
-                            imported.stream()
-                                    .map(CourierImportsController::wire)
-                                    .toList(),
-                            List.of(json.convertValue(file.questions().list(), CourierImportQuestionJson[].class)),
-                            TableReadings.json(file.table().reading()));
-                })));
+                upload -> ResponseEntity.ok(lists.run(
+                        reader, ImportCouriers.importedList(fleet), upload, (file, earlier) -> {
+                            List<Imported> imported = importCouriers.run(fleet, reader, file, earlier);
+                            return new CourierImportJson(
+                                    count(imported, RowEffect.ADDED),
+                                    count(imported, RowEffect.CHANGED),
+                                    count(imported, RowEffect.UNCHANGED),
+                                    imported.stream()
+                                            .map(CourierImportsController::wire)
+                                            .toList(),
+                                    List.of(json.convertValue(
+                                            file.questions().list(), CourierImportQuestionJson[].class)),
+                                    TableReadings.json(file.table().reading()));
+                        })));
     }
 
     private static int count(List<Imported> rows, RowEffect effect) {

@@ -1,5 +1,6 @@
 package io.yike.tables.lists;
 
+import io.yike.kit.jdbc.Row;
 import io.yike.memory.MemoryBudget;
 import io.yike.tables.Cells;
 import io.yike.tables.lists.ImportQuestion.Example;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -232,6 +234,18 @@ public final class EarlierImports {
                 DELETE FROM imported_record WHERE record_id = ANY (:ids)
                 """)
                 .param("ids", recordIds.stream().map(UUID::toString).toArray(String[]::new))
+                .update();
+    }
+
+    /// Makes an erased person recognisable whose record is older than the hashes, and so may have come from the list.
+    /// A newer record leaves nothing behind, unless an import has noted it.
+    public static void markErased(JdbcClient jdbc, String list, List<String> keys, Instant createdAt) {
+        var earlier = new EarlierImports(jdbc, list, new FileQuestions(Map.of(), false));
+        jdbc.sql("""
+                INSERT INTO imported_row SELECT ?, unnest(?::uuid[]), NULL FROM import_secret WHERE created_at > ?
+                ON CONFLICT DO NOTHING
+                """)
+                .params(list, keys.stream().map(earlier::hash).toArray(UUID[]::new), Row.utc(createdAt))
                 .update();
     }
 

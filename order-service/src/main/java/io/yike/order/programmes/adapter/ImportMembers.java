@@ -5,6 +5,7 @@ import io.yike.contracts.order.model.MemberImportJson;
 import io.yike.facts.CityFacts;
 import io.yike.order.programmes.ApplyMemberList;
 import io.yike.order.programmes.ApplyMemberList.Applied;
+import io.yike.order.programmes.Members;
 import io.yike.order.programmes.domain.ListedMember;
 import io.yike.order.programmes.domain.Member;
 import io.yike.order.wire.Wire;
@@ -42,15 +43,13 @@ class ImportMembers {
 
     void removeByHand(UUID programmeId, Member member) {
         applyList.removeByHand(
-                programmeId, member, lists.earlier(listOf(programmeId), new FileQuestions(Map.of(), false)));
-    }
-
-    private static String listOf(UUID programmeId) {
-        return "members " + programmeId;
+                programmeId,
+                member,
+                lists.earlier(Members.importedList(programmeId), new FileQuestions(Map.of(), false)));
     }
 
     private MemberImportJson run(UUID programmeId, Upload upload, boolean removeAbsent) {
-        return lists.run(MemberColumns.LAYOUT, listOf(programmeId), upload, (file, earlier) -> {
+        return lists.run(MemberColumns.LAYOUT, Members.importedList(programmeId), upload, (file, earlier) -> {
             Map<TableRow, ListedMember> rows = new MemberColumns(city, file.table()).read(file);
             Map<String, UUID> accountsByPhone = accounts.byPhone(rows.values().stream()
                     .flatMap(member -> Stream.ofNullable(member.phone()))

@@ -21,6 +21,18 @@ public record ListedMember(
         @Nullable Long subsidy,
         @Nullable Boolean first) {
 
+    /// Returns the row that states all of these details.
+    public static ListedMember of(MemberDetails details) {
+        return new ListedMember(
+                null,
+                details.name(),
+                details.reference(),
+                details.phone(),
+                details.household(),
+                details.subsidy(),
+                details.first());
+    }
+
     /// Returns the details with this row's values.
     ///
     /// @param existing null for a new member
