@@ -11,7 +11,7 @@ import { texts } from './texts.js';
  * @property {Order[]} offered
  * @property {Order[]} accepted those whose bag is still in the store
  * @property {Order[]} underWay
- * @property {unknown[]} later orders for later that the store has not accepted yet
+ * @property {unknown[]} later orders for later, also of rounds, that the store has not accepted yet
  * @property {import('../../../types.js').Round[]} rounds the open ones
  * @property {unknown[]} claims the open refund requests
  * @property {import('../../../types.js').Money} payable
@@ -28,7 +28,7 @@ const hasLeft = ({ delivery }) => ['picked_up', 'at_dropoff', 'returning'].inclu
 export async function readOpenItems(id) {
   const party = `store:${id}`;
   /**
-   * @type {[Order[], {roundId?: string}[], OpenItems['rounds'], unknown[], OpenItems['logins'],
+   * @type {[Order[], {orderId: string}[], OpenItems['rounds'], unknown[], OpenItems['logins'],
    *   Pick<OpenItems, 'payable'>]}
    */
   const [orders, coming, rounds, claims, logins, { payable }] = await Promise.all([
@@ -44,7 +44,7 @@ export async function readOpenItems(id) {
     offered: orders.filter(order => order.state === 'offered'),
     accepted: orders.filter(order => order.state !== 'offered' && !hasLeft(order)),
     underWay: orders.filter(hasLeft),
-    later: coming.filter(order => !order.roundId),
+    later: coming.filter(({ orderId }) => !orders.some(order => order.orderId === orderId)),
     rounds: rounds.filter(round => round.state === 'open'),
     claims,
     payable,

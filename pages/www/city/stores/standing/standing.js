@@ -24,7 +24,7 @@ import { texts } from './texts.js';
 const tickFor = (count, name, label, isTicked) => (count ? [{ name, label, kind: 'tick', value: isTicked }] : []);
 
 /**
- * Ignores that an order, round or login has ended in the meantime, so that the dialog can be sent again.
+ * Ignores that an order or login has ended in the meantime, so that the dialog can be sent again.
  * @param {unknown} failure
  */
 function unlessEnded(failure) {
@@ -65,8 +65,6 @@ async function askToClose({ record: { id }, write }, standing) {
         await requestWithRetry('PUT', path, { standing, reason: reason || undefined });
         // The store may have accepted more since the dialog opened.
         const left = await readOpenItems(id);
-        for (const { roundId } of left.rounds)
-          await requestWithRetry('POST', `/v1/rounds/${roundId}/cancel`).catch(unlessEnded);
         const request = { reason: 'store_closed', fault: 'store' };
         for (const { orderId } of cancel ? left.accepted : [])
           await requestWithRetry('POST', `/v1/orders/${orderId}/cancel`, request).catch(unlessEnded);

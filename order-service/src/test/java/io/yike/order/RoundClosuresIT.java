@@ -2,6 +2,9 @@ package io.yike.order;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.put;
+import static com.github.tomakehurst.wiremock.client.WireMock.putRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.yike.kit.jdbc.Row;
@@ -47,6 +50,51 @@ class RoundClosuresIT extends RoundJourney {
     }
 
     @Test
+    void letsASuspendedStoreFinishARoundThatIsGoingAhead() {
+        placeAuthorised(with(pickup(), "roundId", roundId));
+        clock.advance(OPEN_FOR);
+        published.await("round.closed.v1", roundId);
+
+        theStoreChanges("\"state\": \"closed\", \"standing\": \"suspended\"", day.plusDays(1));
+
+        assertThat(stateOf(roundId)).isEqualTo("going_ahead");
+    }
+
+    @Test
+    void recallsNoMealThatHasLeftTheStore() {
+        Instant noon = day.atTime(12, 0).atZone(ZONE).toInstant();
+        UUID meal = openRound(asMealAt(noon, newRound(0, 5)));
+        UUID atPoint = openRound(asMealAt(noon, with(newRoundAt(point()), "fewestOrders", 0)));
+        UUID underWay = placeAuthorised(with(delivery(), "roundId", meal));
+        UUID waiting = placeAuthorised(with(pickup(), "roundId", meal));
+        // Moving the clock instead would end the orders at their own deadlines.
+        jdbc.sql(
+                        "update round set closes_at = :now::timestamptz - interval '3 hours', window_start = :now where id in (:ids)")
+                .param("now", Row.utc(clock.instant()))
+                .param("ids", List.of(meal, atPoint))
+                .update();
+        accept(underWay, offer(underWay, STORE, 1));
+        published.await("order.accepted.v1", underWay);
+        String stop = "/v1/delivery-stops/" + underWay;
+        otherServices.stubFor(put(stop).willReturn(okJson("{\"outcome\": \"in_transit\"}")));
+
+        theStoreChanges("\"state\": \"closed\"", day.plusDays(1));
+
+        awaitState(waiting, "cancelled");
+        Awaitility.await()
+                .until(() -> !otherServices
+                        .findAll(putRequestedFor(urlEqualTo(stop)))
+                        .isEmpty());
+        assertThat(otherServices
+                        .findAll(putRequestedFor(urlEqualTo(stop)))
+                        .getFirst()
+                        .getBodyAsString())
+                .doesNotContain("\"store\"");
+        assertThat(List.of(stateOf(meal), stateOf(atPoint))).containsExactly("cancelled", "open");
+        assertThat(order(underWay).path("state").asString()).isEqualTo("accepted");
+    }
+
+    @Test
     void cancelsOnlyTheRoundOnANewHoliday() {
         UUID dayAfter = openRoundOn(day.plusDays(1));
 
@@ -65,7 +113,7 @@ class RoundClosuresIT extends RoundJourney {
     @Test
     void cancelsAMealAtItsStartIfTheStoreIsStillClosedWithoutAnEnd() {
         Instant noon = day.atTime(12, 0).atZone(ZONE).toInstant();
-        UUID meal = openRound(with(with(newRound(0, 5), "kind", "meal"), "window", window(noon, Duration.ofHours(1))));
+        UUID meal = openRound(asMealAt(noon, newRound(0, 5)));
         theStoreChanges("\"state\": \"closed\"", day.plusDays(1));
         assertThat(stateOf(meal)).isEqualTo("open");
 
@@ -79,13 +127,17 @@ class RoundClosuresIT extends RoundJourney {
     void cancelsAMealButNoGroupBuyIfTheStoreClosesDuringIt(String until) {
         Instant noon = day.atTime(12, 0).atZone(ZONE).toInstant();
         placeAuthorised(with(pickup(), "roundId", roundId));
-        UUID meal = openRound(with(with(newRound(0, 5), "kind", "meal"), "window", window(noon, Duration.ofHours(1))));
+        UUID meal = openRound(asMealAt(noon, newRound(0, 5)));
         clock.advance(Duration.between(clock.instant(), noon.plusSeconds(300)));
         published.await("round.closed.v1", roundId);
 
         theStoreChanges("\"state\": \"closed\"" + until, day.plusDays(1));
 
         assertThat(List.of(stateOf(meal), stateOf(roundId))).containsExactly("cancelled", "going_ahead");
+    }
+
+    private static Map<String, Object> asMealAt(Instant start, Map<String, Object> round) {
+        return with(with(round, "kind", "meal"), "window", window(start, Duration.ofHours(1)));
     }
 
     private UUID openRoundOn(LocalDate date) {

@@ -368,7 +368,6 @@ class StoreTermsPageTest extends PageTest {
             suspend();
             return store.get("availability");
         });
-        platform.stubs.put("POST /v1/rounds/r1/cancel", _ -> Map.of());
         platform.stubs.put("POST /v1/orders/o1/cancel", body -> {
             sent.add(body);
             return Map.of();
@@ -377,7 +376,7 @@ class StoreTermsPageTest extends PageTest {
 
         press(page, "Suspend");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
-        assertThat(dialog.locator("li b")).hasText(new String[] {"2", "1", "1", "1", "1", "€12.50", "1"});
+        assertThat(dialog.locator("li b")).hasText(new String[] {"3", "1", "1", "1", "1", "€12.50", "1"});
         assertThat(dialog).containsText("Open refund requests");
         dialog.getByLabel("Reason").fill("Mice");
         dialog.getByText("Cancel the accepted orders").click();
@@ -388,7 +387,7 @@ class StoreTermsPageTest extends PageTest {
         assertThat(nextRequest()).isEqualTo(Map.of("reason", "store_closed", "fault", "store"));
         assertThat(page.locator(".record-head")).containsText("Suspended");
         assertThat(page.getByText("Reinstate")).isVisible();
-        assertThat(platform.requests).anyMatch(request -> request.contains("/rounds/r1/cancel"));
+        assertThat(platform.requests).anyMatch(request -> request.contains("/standing?cancelsAtMost=2"));
         assertThat(platform.requests).noneMatch(request -> request.contains("/o2/cancel"));
     }
 
@@ -472,7 +471,8 @@ class StoreTermsPageTest extends PageTest {
         api.stub("GET /v1/orders", """
                 {'items': [{'orderId': 'o1', 'state': 'accepted'}, {'orderId': 'o3', 'state': 'offered'},
                  {'orderId': 'o2', 'state': 'ready', 'delivery': {'state': 'picked_up'}}]}""");
-        api.stub("GET " + STORE + "/coming-orders", "{'items': [{'orderId': 'o4'}]}");
+        api.stub("GET " + STORE + "/coming-orders", """
+                {'items': [{'orderId': 'o4'}, {'orderId': 'o6', 'roundId': 'r1'}, {'orderId': 'o1', 'roundId': 'r3'}]}""");
         api.stub(
                 "GET /v1/rounds",
                 "{'items': [{'roundId': 'r1', 'state': 'open'}, {'roundId': 'r2', 'state': 'cancelled'}]}");

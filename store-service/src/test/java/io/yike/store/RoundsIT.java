@@ -56,6 +56,20 @@ class RoundsIT {
     }
 
     @Test
+    void aSuspensionNeedsConsentForTheOrdersThatAreNotAcceptedYet() {
+        UUID order = join(1);
+        city.awaitRouting(order, "scheduled");
+        String standing = "/v1/stores/" + store + "/standing";
+        Map<String, String> suspension = Map.of("standing", "suspended");
+        assertThat(city.operator().put(standing, suspension).code()).isEqualTo("orders_affected");
+
+        close("going_ahead");
+        city.awaitRouting(order, "accepted");
+
+        assertThat(city.operator().put(standing, suspension).status()).isEqualTo(200);
+    }
+
+    @Test
     void acceptsAHundredOrdersAndStillTakesAnOrdinaryOne() {
         List<UUID> orders = IntStream.range(0, 100).mapToObj(_ -> join(1)).toList();
         city.awaitRouting(orders.getFirst(), "scheduled");

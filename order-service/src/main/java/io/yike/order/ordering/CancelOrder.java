@@ -73,6 +73,13 @@ public class CancelOrder {
         };
     }
 
+    /// Cancels an order at the store's fault, unless its bag has left the store. Runs in the caller's transaction.
+    ///
+    /// @throws io.yike.kit.problem.ServiceUnavailable if the delivery cannot be stopped now
+    public void cancelUnlessLeft(UUID orderId, CancelReason reason, Instant now) {
+        timeOut(orderId, order -> order.cancel(reason, Fault.STORE, Actor.SYSTEM, termsFor(order), 0, now));
+    }
+
     /// Ends an order whose store or courier has timed out, unless its bag has left the store after all.
     /// Runs in the caller's transaction.
     ///

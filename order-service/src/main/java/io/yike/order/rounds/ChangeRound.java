@@ -35,6 +35,9 @@ public class ChangeRound {
     /// The deadline of an order whose round the store cancelled.
     public static final String ORDER_CANCELLED = "round-order-cancelled";
 
+    /// The deadline of an order whose round was cancelled because the store has closed.
+    public static final String ORDER_STORE_CLOSED = "round-order-store-closed";
+
     /// The deadline of an order whose round has a new window.
     public static final String ORDER_POSTPONED = "round-order-postponed";
 
@@ -67,7 +70,7 @@ public class ChangeRound {
     public void close(UUID id, Instant now) {
         Round round = rounds.lock(id);
         if (round.state() == RoundState.OPEN) {
-            save(round.closed(), now);
+            save(round.closed(), ORDER_TOO_SMALL, now);
         }
     }
 
@@ -96,12 +99,21 @@ public class ChangeRound {
     /// Cancels the round. Returns it unchanged if it has already failed or its window has ended.
     @Transactional
     public Round cancel(UUID id, Instant now) {
+        return cancel(id, ORDER_CANCELLED, now);
+    }
+
+    /// Cancels the round likewise, but lets the bags that have left the store be delivered.
+    public void cancelAtClosure(UUID id, Instant now) {
+        var _ = cancel(id, ORDER_STORE_CLOSED, now);
+    }
+
+    private Round cancel(UUID id, String orderDeadline, Instant now) {
         Round round = rounds.lock(id);
         if (round.isOver(now)) {
             return round;
         }
         deadlines.clear(CLOSING, id.toString());
-        return save(round.cancelled(), now);
+        return save(round.cancelled(), orderDeadline, now);
     }
 
     /// Changes a meal's menu and portions. The round's lock keeps an order from passing the new limits.
@@ -133,11 +145,11 @@ public class ChangeRound {
         }
     }
 
-    private Round save(Round round, Instant now) {
+    /// Saves a closed round. If it has failed, each of its orders gets this deadline.
+    private Round save(Round round, String orderDeadline, Instant now) {
         rounds.saveClosed(round, now);
         if (round.state().hasFailed()) {
-            String kind = round.state() == RoundState.TOO_SMALL ? ORDER_TOO_SMALL : ORDER_CANCELLED;
-            rounds.orderIds(round.id()).forEach(orderId -> deadlines.set(kind, orderId.toString(), now));
+            rounds.orderIds(round.id()).forEach(orderId -> deadlines.set(orderDeadline, orderId.toString(), now));
         }
         return round;
     }

@@ -52,7 +52,11 @@ public class ComingOrders implements HeldOrders {
 
     /// Lists the store's orders, earliest window first.
     public List<ComingOrder> list(UUID storeId, @Nullable Cursor after, int limit) {
-        return jdbc.sql(COMING + """
+        return list(COMING, storeId, after, limit);
+    }
+
+    private List<ComingOrder> list(String select, UUID storeId, @Nullable Cursor after, int limit) {
+        return jdbc.sql(select + """
                            AND routing.order_id IN (SELECT order_id FROM reservation WHERE store_id = :store)
                            AND (CAST(:at AS timestamptz) IS NULL
                                 OR (routing.window_start, routing.order_id) > (:at, CAST(:after AS uuid)))
@@ -77,8 +81,9 @@ public class ComingOrders implements HeldOrders {
     @Override
     public int countExcluded(Store before, Store after) {
         Instant now = clock.instant();
-        return (int) list(before.id(), null, Integer.MAX_VALUE).stream()
-                .filter(order -> after.isActive() || order.roundId() == null)
+        // A suspended or retired store can finish the orders that it has accepted.
+        String select = after.isActive() ? COMING : COMING + "AND routing.state = 'scheduled'\n";
+        return (int) list(select, before.id(), null, Integer.MAX_VALUE).stream()
                 .filter(order -> order.canBeServedBy(before, now) && !order.canBeServedBy(after, now))
                 .count();
     }

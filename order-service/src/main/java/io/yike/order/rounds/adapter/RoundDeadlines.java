@@ -61,4 +61,11 @@ class RoundDeadlines {
                 ChangeRound.ORDER_CANCELLED,
                 (id, _) -> cancelOrder.cancel(id, CancelReason.ROUND_CANCELLED, Fault.STORE, Actor.SYSTEM, 0));
     }
+
+    @Bean
+    DeadlineHandler roundsStoreHasClosed(CancelOrder cancelOrder) {
+        return new Handler(
+                ChangeRound.ORDER_STORE_CLOSED,
+                (id, now) -> cancelOrder.cancelUnlessLeft(id, CancelReason.ROUND_CANCELLED, now));
+    }
 }

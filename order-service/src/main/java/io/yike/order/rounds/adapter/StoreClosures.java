@@ -20,6 +20,8 @@ import io.yike.kit.time.Span;
 import io.yike.order.quoting.domain.Window;
 import io.yike.order.rounds.ChangeRound;
 import io.yike.order.rounds.Rounds;
+import io.yike.order.rounds.domain.Round;
+import io.yike.order.rounds.domain.RoundState;
 import io.yike.order.rounds.domain.RoundTerms;
 import java.time.Clock;
 import java.time.DayOfWeek;
@@ -44,6 +46,7 @@ import org.springframework.context.annotation.Configuration;
 class StoreClosures {
 
     private static final String CHECK = "round-store-changed";
+    private static final String MEAL_START = "round-meal-starts";
 
     @Bean
     EventHandler<StoreListed> roundsOnStoreListed(Rounds rounds, Deadlines deadlines, Clock clock) {
@@ -58,21 +61,64 @@ class StoreClosures {
     @Bean
     DeadlineHandler roundsStoreHasChanged(
             Rounds rounds, ChangeRound changeRound, Deadlines deadlines, ServiceClients clients) {
-        StoresApi stores = clients.create(StoresApi.class, "store-service");
-        return new RoundDeadlines.Handler(CHECK, (roundId, now) -> {
-            UUID storeId = rounds.find(roundId).orElseThrow().terms().storeId();
-            StoreJson store = Objects.requireNonNull(stores.getStore(storeId).getBody());
-            RoundTerms terms = rounds.lock(roundId).terms();
-            Instant start = terms.window().start();
-            boolean isMealAtRisk = terms.meal() != null && isClosedWithoutEnd(store);
-            if (isMealAtRisk && now.isBefore(start)) {
-                // The store may still reopen.
-                deadlines.set(CHECK, roundId.toString(), start);
-            }
-            if (isClosedFor(store, terms, now) || (isMealAtRisk && !now.isBefore(start))) {
-                changeRound.cancel(roundId, now);
+        return withStore(CHECK, rounds, clients, (store, round, now) -> {
+            RoundTerms terms = round.terms();
+            if (!isActive(store)) {
+                // The store can finish the orders that it has accepted.
+                if (round.state() == RoundState.OPEN) {
+                    changeRound.cancelAtClosure(round.id(), now);
+                }
+            } else if (now.isBefore(terms.window().start())) {
+                if (isClosedFor(store, terms.window())) {
+                    changeRound.cancelAtClosure(round.id(), now);
+                } else if (terms.meal() != null && isClosedWithoutEnd(store)) {
+                    // The store may still reopen.
+                    deadlines.set(
+                            MEAL_START, round.id().toString(), terms.window().start());
+                }
+            } else if (isServedAtCounter(terms) && (isClosedFor(store, terms.window()) || isClosedWithoutEnd(store))) {
+                changeRound.cancelAtClosure(round.id(), now);
             }
         });
+    }
+
+    @Bean
+    DeadlineHandler mealOfClosedStoreStarts(
+            Rounds rounds, ChangeRound changeRound, Deadlines deadlines, ServiceClients clients) {
+        return withStore(MEAL_START, rounds, clients, (store, round, now) -> {
+            Instant start = round.terms().window().start();
+            if (now.isBefore(start)) {
+                // The meal was postponed.
+                deadlines.set(MEAL_START, round.id().toString(), start);
+            } else if (isActive(store) && isClosedWithoutEnd(store)) {
+                changeRound.cancelAtClosure(round.id(), now);
+            }
+        });
+    }
+
+    private interface Check {
+
+        void run(StoreJson store, Round locked, Instant now);
+    }
+
+    private static DeadlineHandler withStore(String kind, Rounds rounds, ServiceClients clients, Check check) {
+        StoresApi stores = clients.create(StoresApi.class, "store-service");
+        return new RoundDeadlines.Handler(kind, (roundId, now) -> {
+            UUID storeId = rounds.find(roundId).orElseThrow().terms().storeId();
+            StoreJson store = Objects.requireNonNull(stores.getStore(storeId).getBody());
+            check.run(store, rounds.lock(roundId), now);
+        });
+    }
+
+    /// Once the window has begun, a group buy's bags can wait for the store to reopen, and a pickup point has its
+    /// meals.
+    private static boolean isServedAtCounter(RoundTerms terms) {
+        return terms.meal() != null && terms.pickupPointId() == null;
+    }
+
+    private static boolean isActive(StoreJson store) {
+        StoreStandingJson standing = store.getAvailability().getStanding();
+        return standing == null || standing == StoreStandingJson.ACTIVE;
     }
 
     private static boolean isClosedWithoutEnd(StoreJson store) {
@@ -80,22 +126,16 @@ class StoreClosures {
                 && store.getAvailability().getUntil() == null;
     }
 
-    /// A group buy's bags can wait for the store to reopen once the window has begun, but a meal cannot.
-    private static boolean isClosedFor(StoreJson store, RoundTerms terms, Instant now) {
+    private static boolean isClosedFor(StoreJson store, Window window) {
         AvailabilityJson availability = store.getAvailability();
-        if (availability.getStanding() != null && availability.getStanding() != StoreStandingJson.ACTIVE) {
-            return true;
-        }
-        Window window = terms.window();
         OffsetDateTime until = availability.getUntil();
         boolean reopensTooLate = availability.getState() == AvailabilityStateJson.CLOSED
                 && until != null
                 && !until.toInstant().isBefore(window.end());
-        return (terms.meal() != null || now.isBefore(window.start()))
-                && (reopensTooLate
-                        || hours(store.getHours())
-                                .openings(new Span(window.start(), window.end()), ZoneId.of(store.getTimeZone()))
-                                .isEmpty());
+        return reopensTooLate
+                || hours(store.getHours())
+                        .openings(new Span(window.start(), window.end()), ZoneId.of(store.getTimeZone()))
+                        .isEmpty();
     }
 
     private static OpeningHours hours(HoursJson json) {
