@@ -5850,7 +5850,7 @@ components:
       properties:
         standingOrderId: {type: string, format: uuid, description: The standing order.}
         name: {type: string, description: Its name.}
-        code: {type: string, description: 'A problem code of `placeOrder`; `member_removed`; or `subsidy_used`, because a member is never charged the full price unasked.'}
+        code: {type: string, description: 'A problem code of `placeOrder`; `member_removed`; `erasure_requested`; or `subsidy_used`, because a member is never charged the full price unasked.'}
     MemberOrder:
       type: object
       required: [orderId, roundId, state, fulfilment, start, lines]

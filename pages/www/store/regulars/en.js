@@ -51,6 +51,7 @@ export default {
   place: 'Place them now',
   reasons: {
     member_removed: 'The office has removed this member. Choose the full price, or remove the standing order.',
+    erasure_requested: 'This person has asked for their data to be erased, so no further meals are ordered.',
     price_unknown: 'The address is outside the delivery area, or a set is not on sale.',
     programme_not_running:
       'The programme does not run on that day. For that weekday, add a standing order without the card.',

@@ -54,6 +54,7 @@ export default {
   place: 'Criar agora',
   reasons: {
     member_removed: 'O serviço removeu este membro. Escolha o preço inteiro ou remova a encomenda fixa.',
+    erasure_requested: 'Esta pessoa pediu a eliminação dos seus dados, por isso não são encomendadas mais refeições.',
     price_unknown: 'A morada está fora da área de entrega, ou um menu não está à venda.',
     programme_not_running:
       'O programa não se aplica nesse dia. Para esse dia da semana, adicione uma encomenda fixa sem o cartão.',

@@ -51,6 +51,7 @@ export default {
   place: '现在下单',
   reasons: {
     member_removed: '该会员已被移出名单。请改为按原价下单，或删除长期订餐。',
+    erasure_requested: '本人已申请删除个人数据，不再为其下单。',
     price_unknown: '地址不在配送范围内，或套餐已停售。',
     programme_not_running: '该项目当天不提供补贴。这一天请另加一份不带卡号的长期订餐。',
     item_not_in_round: '这一餐没有所订的套餐。',

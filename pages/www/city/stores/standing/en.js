@@ -22,7 +22,7 @@ export default {
   removeLicences: 'Remove the former owner’s licences',
   newOwner: 'New owner',
   newOwnerMeans:
-    'Earlier receipts keep the former seller. The new owner takes over the items, ratings and open orders, but sees no earlier orders. Check the payment accounts afterwards.',
+    'Earlier receipts keep the former seller. The new owner takes over the items, ratings and open orders, but sees no earlier orders. Standing orders are removed, with their orders in open meals. Check the payment accounts afterwards.',
   recordOwner: 'Record the new owner',
   ownerRecorded: 'Recorded. Invite the new owner under Logins.',
   stillOpen: 'Still open',

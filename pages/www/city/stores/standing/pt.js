@@ -23,7 +23,7 @@ export default {
   removeLicences: 'Remover as licenças do dono anterior',
   newOwner: 'Novo dono',
   newOwnerMeans:
-    'Os recibos antigos mantêm o vendedor anterior. O novo dono fica com os artigos, as avaliações e as encomendas em curso, mas não vê as anteriores. Verifique depois as contas de pagamento.',
+    'Os recibos antigos mantêm o vendedor anterior. O novo dono fica com os artigos, as avaliações e as encomendas em curso, mas não vê as anteriores. As encomendas fixas são removidas, e as suas refeições ainda em aberto são canceladas. Verifique depois as contas de pagamento.',
   recordOwner: 'Registar o novo dono',
   ownerRecorded: 'Registado. Convide o novo dono nos acessos.',
   stillOpen: 'Ainda em aberto',

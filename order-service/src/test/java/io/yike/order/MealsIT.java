@@ -318,6 +318,37 @@ class MealsIT extends ProgrammeJourney {
     }
 
     @Test
+    void servesNoRegularTwiceAfterAHandover() {
+        String former = standingOrder(regular("Li"));
+        UUID meal = openRound(withPortions(newMeal(day), 3));
+        place(meal);
+        clock.advance(Duration.ofSeconds(2));
+        String enteredAgain = standingOrder(regular("Li"));
+
+        theStoreChangedHands(1);
+        Awaitility.await().until(() -> api.as(store).get(former).status() == 404);
+        place(meal);
+
+        assertThat(portionsLeft(meal)).isEqualTo(2);
+        expect(200, api.as(store).get(enteredAgain));
+    }
+
+    @Test
+    void placesNoFurtherMealWhileTheRegularsErasureWaits() {
+        standingOrder(with(regular("Wang"), "card", card));
+        standingOrder(regular("Li"));
+        place(openRound(newMeal(day)));
+        assertThat(expect(201, api.as(member).post("/v1/erasures", Map.of("residentId", residentId)))
+                        .text("/state"))
+                .isEqualTo("waiting");
+
+        ApiResponse next = place(openRound(newMeal(day.plusDays(1))));
+
+        assertThat(List.of(next.text("/placed"), next.text("/refusals/0/code")))
+                .containsExactly("1", "erasure_requested");
+    }
+
+    @Test
     void cancelsTheComingMealsOfARemovedMember() {
         standingOrder(with(regular("Wang"), "card", card));
         UUID meal = openRound(withPortions(newMeal(day), 3));

@@ -253,6 +253,22 @@ class OrganisersIT extends RoundJourney {
     }
 
     @Test
+    void revokesOnlyTheFormerOwnersInvitationsAtAHandover() {
+        String former = invitationTo(point);
+        clock.advance(Duration.ofSeconds(2));
+        String other = point();
+        String ofNewOwner = invitationTo(other);
+
+        theStoreChangedHands(1);
+
+        assertThat(lookUp(former).code()).isEqualTo("invitation_unknown");
+        assertThat(api.as(successor)
+                        .post(other + "/acceptance", Map.of("token", ofNewOwner, "name", "Lin"))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void acceptsOnlyTheLatestInvitationWithinSevenDays() {
         String replaced = invitationTo(point);
         String latest = invitationTo(point);

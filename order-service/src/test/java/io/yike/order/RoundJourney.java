@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 
 /// Opens rounds at a store that sells tea and water.
@@ -109,6 +110,19 @@ abstract class RoundJourney extends MoneyJourney {
                                 "Building 12, flat 101"));
         assertThat(accepted.status()).as(accepted.body()).isEqualTo(200);
         return point;
+    }
+
+    /// Other tests share the store, so the handover is forgotten once it has been handled.
+    protected void theStoreChangedHands(int secondsAgo) {
+        sendStoreEvent(
+                "store.owner_left.v1",
+                STORE,
+                Map.of("departureId", STORE, "storeId", STORE, "at", secondsFromNow(-secondsAgo), "retired", false));
+        Awaitility.await()
+                .until(() -> jdbc.sql("delete from store_handover where store_id = ?")
+                                .param(STORE)
+                                .update()
+                        == 1);
     }
 
     protected Map<String, Object> newRoundAt(String point) {

@@ -84,6 +84,10 @@ class PlaceStandingOrders {
         if (memberId != null && (member == null || !member.isCurrent())) {
             throw Wire.refused("member_removed", "The office has removed the member", null);
         }
+        // With each new meal, the erasure would wait for ever.
+        if (standingOrders.delaysErasure(booking.standing().id())) {
+            throw Wire.refused("erasure_requested", "The regular has asked for their data to be erased", null);
+        }
         Supplier<PlacingResult> placing = prepareOrder.prepare(
                 caller,
                 StandingOrderForms.order(

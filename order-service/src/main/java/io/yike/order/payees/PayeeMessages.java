@@ -3,7 +3,9 @@ package io.yike.order.payees;
 import io.yike.contracts.event.StoreOwnerLeft;
 import io.yike.kit.event.EventHandler;
 import io.yike.kit.event.EventOutcome;
+import io.yike.order.parties.HandoverListener;
 import io.yike.order.parties.StoreHandovers;
+import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -13,7 +15,8 @@ import org.springframework.context.annotation.Configuration;
 class PayeeMessages {
 
     @Bean
-    EventHandler<StoreOwnerLeft> payeeOnOwnerLeft(DirectPayments payments, StoreHandovers handovers) {
+    EventHandler<StoreOwnerLeft> payeeOnOwnerLeft(
+            DirectPayments payments, StoreHandovers handovers, List<HandoverListener> listeners) {
         return EventHandler.of(StoreOwnerLeft.TYPE, StoreOwnerLeft.class, StoreOwnerLeft::storeId, event -> {
             if (event.data().retired()) {
                 return EventOutcome.ignored("the store has no new owner");
@@ -21,6 +24,8 @@ class PayeeMessages {
             payments.accounts()
                     .withdrawConfirmations(event.data().storeId(), event.data().at());
             handovers.add(event.data().storeId(), event.data().at());
+            listeners.forEach(listener ->
+                    listener.afterHandover(event.data().storeId(), event.data().at()));
             return EventOutcome.applied();
         });
     }

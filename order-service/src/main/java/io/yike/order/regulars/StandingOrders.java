@@ -23,11 +23,7 @@ public class StandingOrders {
 
     private static final Duration RETENTION = Duration.ofDays(90);
 
-    /// A store's new owner does not get the former owner's regulars.
-    private static final String SELECT = """
-            select s.* from standing_order s
-            where not exists (select from store_handover h where h.store_id = s.store_id and s.created_at < h.handed_over_at)
-            """;
+    private static final String SELECT = "select * from standing_order\n";
 
     private final JdbcClient jdbc;
 
@@ -73,21 +69,21 @@ public class StandingOrders {
     }
 
     public Optional<StandingOrder> find(UUID id) {
-        return jdbc.sql(SELECT + "and id = :id")
+        return jdbc.sql(SELECT + "where id = :id")
                 .param("id", id)
                 .query(Row.to(StandingOrders::standingOrder))
                 .optional();
     }
 
     Optional<StandingOrder> findLocked(UUID id) {
-        return jdbc.sql(SELECT + "and id = :id for no key update")
+        return jdbc.sql(SELECT + "where id = :id for no key update")
                 .param("id", id)
                 .query(Row.to(StandingOrders::standingOrder))
                 .optional();
     }
 
     List<StandingOrder> lockOfMembers(List<UUID> memberIds) {
-        return jdbc.sql(SELECT + "and member_id = any(:ids) order by id for no key update")
+        return jdbc.sql(SELECT + "where member_id = any(:ids) order by id for no key update")
                 .param("ids", memberIds.toArray(UUID[]::new))
                 .query(Row.to(StandingOrders::standingOrder))
                 .list();
@@ -96,7 +92,7 @@ public class StandingOrders {
     /// Lists a store's standing orders, newest first.
     public List<StandingOrder> list(UUID storeId, @Nullable Cursor after, int limit) {
         return jdbc.sql(SELECT + """
-                        and store_id = :storeId
+                        where store_id = :storeId
                         and (:afterAt::timestamptz is null or (created_at, id) < (:afterAt, :afterId::uuid))
                         order by created_at desc, id desc limit :limit
                         """)
@@ -106,6 +102,16 @@ public class StandingOrders {
                 .param("limit", limit)
                 .query(Row.to(StandingOrders::standingOrder))
                 .list();
+    }
+
+    /// Whether a resident's erasure waits for one of the orders of this standing order.
+    public boolean delaysErasure(UUID id) {
+        return jdbc.sql("""
+                select exists (
+                    select from erasure e, standing_order_meal m
+                    where e.state = 'waiting' and m.standing_order_id = :id
+                        and e.waits_for @> jsonb_build_array(jsonb_build_object('id', m.order_id)))
+                """).param("id", id).query(Boolean.class).single();
     }
 
     void link(Link link, Instant now) {

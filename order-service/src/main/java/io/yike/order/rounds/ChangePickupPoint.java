@@ -4,6 +4,7 @@ import io.yike.kit.id.Ids;
 import io.yike.kit.problem.Problem;
 import io.yike.kit.problem.ProblemException;
 import io.yike.order.erasure.Erasures;
+import io.yike.order.parties.HandoverListener;
 import io.yike.order.rounds.domain.Organiser;
 import io.yike.order.rounds.domain.PickupPoint;
 import io.yike.order.wire.Wire;
@@ -21,7 +22,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Creates, edits and retires pickup points, and changes their organisers.
 @Component
-public class ChangePickupPoint {
+public class ChangePickupPoint implements HandoverListener {
 
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
     private static final int TOKEN_BYTES = 32;
@@ -90,6 +91,11 @@ public class ChangePickupPoint {
                 clock.instant().plus(INVITATION_LIFETIME));
         points.saveInvitation(id, invitation.token(), invitation.expiresAt());
         return invitation;
+    }
+
+    @Override
+    public void afterHandover(UUID storeId, Instant at) {
+        points.revokeInvitations(storeId, at.plus(INVITATION_LIFETIME));
     }
 
     /// Returns the point of an invitation that this resident can accept, or has accepted.

@@ -87,6 +87,17 @@ public class PickupPoints {
                 .update();
     }
 
+    /// Revokes the store's unused invitations that expire before this time.
+    void revokeInvitations(UUID storeId, Instant expiringBefore) {
+        jdbc.sql("""
+                        update pickup_point set invitation_hash = null, invitation_expires_at = null
+                        where store_id = :storeId and invitation_expires_at < :before
+                        """)
+                .param("storeId", storeId)
+                .param("before", Row.utc(expiringBefore))
+                .update();
+    }
+
     /// Finds the point whose last invitation has this token, even if it is used or expired.
     Optional<PickupPoint> findByToken(UUID id, String token) {
         return jdbc.sql(SELECT + "where p.id = :id and p.invitation_hash = sha256(convert_to(:token, 'UTF8'))")
