@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Lists of points in the layouts that cities publish. All rows are invented.
 class PointListsIT extends RecyclingTestBase {
@@ -269,14 +272,29 @@ class PointListsIT extends RecyclingTestBase {
             assertThat(litresAt("A")).containsExactlyInAnyOrder(1100, 660);
         }
 
-        @Test
-        void oneOfSeveralBinsGetsTheVolumeOfItsNeighbour() {
-            String row = "\n" + street + " A," + north + ",121.47101,glass,%d,%d,weekly";
-            upload(false, lines().getFirst() + row.formatted(2, 240) + row.formatted(1, 660));
+        @ParameterizedTest
+        @CsvSource({
+            "360 660, 360 1100",
+            "240 240 660, 240 240 1100",
+            "660 240, 240 1100",
+            "240 770, 240 770",
+            "660 660, 660 1100"
+        })
+        void aCorrectedVolumeFollowsOnlyItsOwnRow(String next, String expected) {
+            upload(false, binsAtA("240 660"));
+            jdbc.sql("""
+                    UPDATE recycling_bin SET volume_litres = 1100
+                    WHERE volume_litres = 660 AND point_id = (SELECT point_id FROM recycling_point WHERE name = ?)""").param(street + " A").update();
 
-            upload(false, lines().getFirst() + row.formatted(1, 240) + row.formatted(2, 660));
+            upload(false, binsAtA(next));
 
-            assertThat(litresAt("A")).containsExactlyInAnyOrder(240, 660, 660);
+            assertThat(litresAt("A").stream().sorted().map(String::valueOf)).containsExactly(expected.split(" ", -1));
+        }
+
+        private String binsAtA(String volumes) {
+            return Stream.of(volumes.split(" ", -1))
+                    .map(litres -> "\n" + street + " A," + north + ",121.47101,glass,1," + litres + ",weekly")
+                    .collect(Collectors.joining("", lines().getFirst(), ""));
         }
 
         private List<Integer> litresAt(String point) {

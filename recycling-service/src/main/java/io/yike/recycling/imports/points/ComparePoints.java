@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -72,7 +73,9 @@ class ComparePoints {
             SiteNumbers.Known known = matches.get(i);
             RecyclingPoint point = known == null ? null : stored.get(known.pointId());
             List<Bin> storedBins = point == null ? List.of() : point.bins();
-            List<BinChange> listedBins = PointChange.pair(site.bins(), storedBins, devices);
+            BiPredicate<String, String> wasSaid =
+                    (field, value) -> point != null && earlier.said(point.id(), field, value);
+            List<BinChange> listedBins = PointChange.pair(site.bins(), storedBins, devices, wasSaid);
             // Residents and crews tell points apart by name, so namesakes are numbered once.
             int ordinal = numbered.getOrDefault(site.name(), 0) + 1;
             numbered.put(site.name(), ordinal);
@@ -86,14 +89,20 @@ class ComparePoints {
                         case "name" -> !listedName.equals(point.name());
                         case ListedAccess.FIELD -> !Objects.equals(site.isResidentsOnly(), point.isResidentsOnly());
                         case "place" -> point.place().metresTo(site.place()) > PointChange.MOVED_METRES;
-                        default -> listedBins.stream().anyMatch(bin -> bin.differsIn(field));
+                        default ->
+                            listedBins.stream()
+                                    .anyMatch(bin -> bin.listed().field().equals(field)
+                                            ? bin.changesAnything()
+                                            : bin.stored() == null
+                                                    && field.startsWith(
+                                                            bin.listed().field() + " #"));
                     });
             String name = point == null || fields.contains("name") ? listedName : point.name();
             Coordinate place = point == null || fields.contains("place") ? site.place() : point.place();
             boolean isResidentsOnly = (point == null || fields.contains(ListedAccess.FIELD))
                     ? Boolean.TRUE.equals(site.isResidentsOnly())
                     : point.isResidentsOnly();
-            List<BinChange> bins = PointChange.applied(site, listedBins, fields);
+            List<BinChange> bins = PointChange.applied(site, listedBins, fields, wasSaid);
             String reason = known != null && known.isRetired() ? "retired" : refusalOf(storedBins, bins);
             for (ListedSite.Row row : site.rows()) {
                 if (reason.isEmpty()) {

@@ -5,11 +5,13 @@ import io.yike.recycling.points.domain.Sensor;
 import io.yike.recycling.schedules.domain.Schedule;
 import io.yike.tables.TableRow;
 import io.yike.travel.Coordinate;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,40 +41,36 @@ record ListedSite(
             @Nullable Schedule schedule,
             @Nullable Sensor sensor) {
 
+        static final String LITRES = "litres of ";
+        static final String SCHEDULE = "schedule of ";
+        static final String SENSOR = "sensor of ";
+
         String field() {
             return "bins of " + material.code();
         }
 
-        String litresField() {
-            return "litres of " + material.code();
-        }
-
-        String scheduleField() {
-            return "schedule of " + material.code();
-        }
-
-        String sensorField() {
-            return "sensor of " + material.code();
-        }
-
-        /// Returns what the file says about the bin, by field.
-        private Map<String, String> values() {
+        /// Returns what the file says about this bin alone, as fields of the stored bin with this id.
+        Map<String, String> valuesOf(UUID binId) {
             Map<String, String> values = new HashMap<>();
-            if (litres != null) {
-                values.put(litresField(), litres.toString());
-            }
-            if (schedule != null) {
-                values.put(scheduleField(), ListedSchedules.code(schedule));
-            }
-            if (sensor != null) {
-                values.put(
-                        sensorField(),
-                        Stream.of(sensor.externalId(), sensor.emptyMillimetres(), sensor.fullMillimetres())
-                                .filter(Objects::nonNull)
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(" ")));
-            }
+            values.compute(LITRES + binId, (_, _) -> Objects.toString(litres, null));
+            values.compute(SCHEDULE + binId, (_, _) -> schedule == null ? null : ListedSchedules.code(schedule));
+            values.compute(
+                    SENSOR + binId,
+                    (_, _) -> sensor == null ? null : new ListedBin(material, null, null, sensor).text());
             return values;
+        }
+
+        private String text() {
+            return Stream.of(
+                            material.code(),
+                            litres,
+                            schedule == null ? null : ListedSchedules.code(schedule),
+                            sensor == null ? null : sensor.externalId(),
+                            sensor == null ? null : sensor.emptyMillimetres(),
+                            sensor == null ? null : sensor.fullMillimetres())
+                    .filter(Objects::nonNull)
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(" "));
         }
     }
 
@@ -81,16 +79,13 @@ record ListedSite(
         return number + " " + degrees();
     }
 
-    /// Returns the site's values by field. The bins of a material share a field for their volumes, one for their
-    /// schedules and one for their sensors. Each bin also has a field that says only that it exists.
+    /// Returns the site's values by field. The bins of each material are one value, and each bin also has a
+    /// field that says only that it exists.
     Map<String, String> values() {
-        Map<String, String> values = new HashMap<>();
-        bins().stream()
-                .flatMap(bin -> bin.values().entrySet().stream())
-                .sorted(Map.Entry.comparingByValue())
+        Map<String, String> values = new HashMap<>(bins().stream()
+                .sorted(Comparator.comparing(ListedBin::text))
                 .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())))
-                .forEach((field, ofBins) -> values.put(field, asOneValue(ofBins)));
+                        ListedBin::field, Collectors.mapping(ListedBin::text, Collectors.joining(", ")))));
         existenceFields().forEach((field, bin) -> values.put(field, "+1"));
         values.put("place", degrees());
         values.put("name", name);
@@ -98,11 +93,6 @@ record ListedSite(
             values.put(ListedAccess.FIELD, isResidentsOnly.toString());
         }
         return values;
-    }
-
-    /// Equal bins have one value, so that one more of them changes nothing about the others.
-    private static String asOneValue(List<String> ofBins) {
-        return ofBins.stream().distinct().count() == 1 ? ofBins.getFirst() : String.join(", ", ofBins);
     }
 
     /// Numbers the bins of each material, so that a file with one more has one more field.

@@ -5,6 +5,7 @@ import io.yike.recycling.points.domain.Bin;
 import io.yike.recycling.points.domain.Device;
 import io.yike.recycling.points.domain.RecyclingPoint;
 import io.yike.recycling.points.domain.Sensor;
+import io.yike.recycling.schedules.domain.Schedule;
 import io.yike.travel.Coordinate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,47 +39,49 @@ record PointChange(
     /// A listed bin, and the stored one that it is.
     ///
     /// @param stored null for a new bin
+    /// @param litres the volume to set; null to keep it
+    /// @param schedule the schedule to set; null to keep it
     /// @param sensor the sensor to connect; null if the device stays as it is
     record BinChange(
             ListedBin listed,
             @Nullable Bin stored,
+            @Nullable Integer litres,
+            @Nullable Schedule schedule,
             @Nullable Sensor sensor) {
+
+        BinChange(ListedBin listed, @Nullable Bin stored, @Nullable Sensor sensor) {
+            this(listed, stored, listed.litres(), listed.schedule(), sensor);
+        }
+
+        /// Keeps only the changes of the stored bin that are in these fields of [ListedBin#valuesOf].
+        BinChange within(Bin bin, Set<String> fields) {
+            return new BinChange(
+                    listed,
+                    bin,
+                    fields.contains(ListedBin.LITRES + bin.id()) ? litres : null,
+                    fields.contains(ListedBin.SCHEDULE + bin.id()) ? schedule : null,
+                    fields.contains(ListedBin.SENSOR + bin.id()) ? sensor : null);
+        }
 
         boolean changesAnything() {
             return stored == null || editsBin() || sensor != null;
         }
 
-        /// Returns the part of a stored bin's change that is in these fields.
-        BinChange within(Set<String> fields) {
-            return new BinChange(
-                    new ListedBin(
-                            listed.material(),
-                            fields.contains(listed.litresField()) ? listed.litres() : null,
-                            fields.contains(listed.scheduleField()) ? listed.schedule() : null,
-                            listed.sensor()),
-                    stored,
-                    fields.contains(listed.sensorField()) ? sensor : null);
-        }
-
-        /// Whether the stored bin has another value in this field of [ListedSite#values], or is missing.
-        boolean differsIn(String field) {
-            return stored == null
-                    ? field.startsWith(listed.field() + " #")
-                    : within(Set.of(field)).changesAnything();
-        }
-
         boolean editsBin() {
             return stored != null
-                    && ((listed.litres() != null && listed.litres() != stored.volumeLitres())
-                            || (listed.schedule() != null && !listed.schedule().equals(stored.ownSchedule())));
+                    && ((litres != null && litres != stored.volumeLitres())
+                            || (schedule != null && !schedule.equals(stored.ownSchedule())));
         }
     }
 
     /// Pairs each listed bin with a stored one of its material: by sensor, then by all that the file says, then by
-    /// volume, then in order. A bin whose device opens and weighs is never given a sensor.
+    /// the volume that the last file gave it, then by its present volume, then in order. A bin whose device opens
+    /// and weighs is never given a sensor.
     ///
     /// @param devices by bin
-    static List<BinChange> pair(List<ListedBin> listed, List<Bin> stored, Map<UUID, Device> devices) {
+    /// @param wasSaid whether the last import gave a field this value
+    static List<BinChange> pair(
+            List<ListedBin> listed, List<Bin> stored, Map<UUID, Device> devices, BiPredicate<String, String> wasSaid) {
         Function<Bin, Optional<Sensor>> sensorOf =
                 bin -> Optional.ofNullable(devices.get(bin.id())).map(Device::sensor);
         List<BiPredicate<ListedBin, Bin>> rules = List.of(
@@ -86,6 +89,9 @@ record PointChange(
                         .filter(sensor -> isSame(sensor, one.sensor()))
                         .isPresent(),
                 (one, bin) -> one.litres() != null && !new BinChange(one, bin, null).editsBin(),
+                (one, bin) -> one.litres() != null
+                        && wasSaid.test(
+                                ListedBin.LITRES + bin.id(), one.litres().toString()),
                 (one, bin) -> one.litres() != null && one.litres() == bin.volumeLitres(),
                 (one, bin) -> !new BinChange(one, bin, null).editsBin(),
                 (_, _) -> true);
@@ -122,10 +128,11 @@ record PointChange(
     }
 
     /// Returns the changes that an import applies. A material gains no more bins than the file has gained, so that a
-    /// bin which was removed by hand stays removed.
+    /// bin which was removed by hand stays removed. A stored bin gets only the values that are new in the file.
     ///
     /// @param fields those of [ListedSite#values] that have changed
-    static List<BinChange> applied(ListedSite site, List<BinChange> listed, Set<String> fields) {
+    static List<BinChange> applied(
+            ListedSite site, List<BinChange> listed, Set<String> fields, BiPredicate<String, String> wasSaid) {
         List<String> gained = new ArrayList<>();
         site.existenceFields().forEach((field, bin) -> {
             if (fields.contains(field)) {
@@ -134,9 +141,13 @@ record PointChange(
         });
         List<BinChange> applied = new ArrayList<>();
         for (BinChange bin : listed) {
-            if (bin.stored() != null) {
-                applied.add(bin.within(fields));
-            } else if (gained.remove(bin.listed().field())) {
+            String field = bin.listed().field();
+            Bin stored = bin.stored();
+            if (stored != null) {
+                Map<String, String> values = bin.listed().valuesOf(stored.id());
+                values.entrySet().removeIf(value -> wasSaid.test(value.getKey(), value.getValue()));
+                applied.add(bin.within(stored, fields.contains(field) ? values.keySet() : Set.of()));
+            } else if (gained.remove(field)) {
                 applied.add(bin);
             }
         }

@@ -69,10 +69,17 @@ class SavePoints {
         for (PointChange change : changes) {
             RecyclingPoint point = change.point();
             UUID pointId = point == null ? ids.next() : point.id();
+            List<Bin> bins = change.bins().stream()
+                    .map(each -> bin(pointId, each, usualLitres))
+                    .toList();
             if (point == null || change.changesAnything()) {
-                add(pointId, change, usualLitres, writes);
+                add(pointId, change, bins, writes);
             }
-            earlier.remember(change.site().key(), pointId, change.site().values());
+            Map<String, String> said = change.site().values();
+            for (int i = 0; i < bins.size(); i++) {
+                said.putAll(change.bins().get(i).listed().valuesOf(bins.get(i).id()));
+            }
+            earlier.remember(change.site().key(), pointId, said);
         }
         points.add(writes.newPoints);
         // The edit also locks the points, and proves that their bins are as they were read.
@@ -99,12 +106,9 @@ class SavePoints {
         final Map<Bin, Sensor> sensors = new LinkedHashMap<>();
     }
 
-    private void add(UUID pointId, PointChange change, Map<String, Integer> usualLitres, Writes writes) {
+    private void add(UUID pointId, PointChange change, List<Bin> bins, Writes writes) {
         RecyclingPoint point = change.point();
         ListedSite site = change.site();
-        List<Bin> bins = change.bins().stream()
-                .map(each -> bin(pointId, each, usualLitres))
-                .toList();
         if (point == null) {
             writes.newPoints.add(new RecyclingPoint(
                     pointId,
@@ -145,7 +149,7 @@ class SavePoints {
     private Bin bin(UUID pointId, BinChange change, Map<String, Integer> usualLitres) {
         ListedBin listed = change.listed();
         Bin stored = change.stored();
-        Integer litres = listed.litres();
+        Integer litres = change.litres();
         return new Bin(
                 stored == null ? ids.next() : stored.id(),
                 pointId,
@@ -156,7 +160,7 @@ class SavePoints {
                                 ? stored.volumeLitres()
                                 : Objects.requireNonNull(
                                         usualLitres.get(listed.material().code())),
-                listed.schedule() == null && stored != null ? stored.ownSchedule() : listed.schedule());
+                change.schedule() == null && stored != null ? stored.ownSchedule() : change.schedule());
     }
 
     private static RuntimeException refused(String why) {
