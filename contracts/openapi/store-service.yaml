@@ -286,7 +286,8 @@ paths:
       description: >-
         Role `operator`. A `suspended` or `retired` store is `closed`, cannot reopen itself, and takes no counter orders. Its open offers and
         the orders that it holds for later go to another store or end. Orders that it has accepted stay until they are completed or cancelled.
-        A reinstated store is `open`. Orders for later, except those of rounds, need `cancelsAtMost`.
+        Its open rounds are cancelled. Orders for later that it has not accepted, also those of rounds, need `cancelsAtMost`.
+        A reinstated store is `open`.
       parameters:
         - {$ref: '#/components/parameters/CancelsAtMost'}
       requestBody:

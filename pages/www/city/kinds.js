@@ -211,6 +211,7 @@ export const KINDS = {
       {
         name: 'chainId',
         label: texts.chain,
+        hint: store?.chainId ? texts.leavingChain : undefined,
         kind: 'choice',
         value: store?.chainId,
         options: [['', texts.itsOwn], ...chains(store?.chainId)],

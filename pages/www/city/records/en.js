@@ -95,6 +95,8 @@ export default {
   noReading: 'No reading',
   addIt: 'Add it',
   chain: 'Chain',
+  leavingChain:
+    'A store that leaves its chain has a new owner. It loses its printer, its webhooks, and its standing orders with their open meals.',
   itsOwn: 'Independent',
   timeZone: 'Time zone',
   packsIn: 'Packing time (minutes)',

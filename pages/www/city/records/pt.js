@@ -97,6 +97,8 @@ export default {
   noReading: 'Sem leitura',
   addIt: 'Adicionar',
   chain: 'Cadeia',
+  leavingChain:
+    'Uma loja que sai da cadeia passa a ter um novo dono. Perde a impressora, os webhooks e as encomendas fixas, com as refeições ainda em aberto.',
   itsOwn: 'Independente',
   timeZone: 'Fuso horário',
   packsIn: 'Preparação (min)',

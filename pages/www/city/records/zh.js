@@ -90,6 +90,7 @@ export default {
   noReading: '无数据',
   addIt: '添加',
   chain: '连锁',
+  leavingChain: '门店退出连锁即视为变更店主：打印机、Webhook 和长期订餐都会被删除，尚未截单的餐一并取消。',
   itsOwn: '独立店',
   timeZone: '时区',
   packsIn: '备货时间（分钟）',

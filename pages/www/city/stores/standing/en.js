@@ -45,7 +45,7 @@ export default {
     balance: 'Settle it under Money',
   },
   ifSold: {
-    waiting: 'The new owner will be their seller',
+    waiting: 'The new owner will be their seller. Those of standing orders are cancelled',
     accepted: 'They keep the former seller',
     rounds: 'The new owner will supply them',
     claims: 'Decide them first under Needs attention. A later refund is in the new owner’s statement',

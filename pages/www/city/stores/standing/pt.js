@@ -46,7 +46,7 @@ export default {
     balance: 'Acerte-o nas contas',
   },
   ifSold: {
-    waiting: 'O vendedor será o novo dono',
+    waiting: 'O vendedor será o novo dono. Os das encomendas fixas são cancelados',
     accepted: 'Mantêm o vendedor anterior',
     rounds: 'O novo dono fornece-as',
     claims: 'Decida-os primeiro em Requer atenção. Um reembolso posterior entra no extrato do novo dono',

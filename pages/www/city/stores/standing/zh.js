@@ -40,7 +40,7 @@ export default {
     balance: '请在账务页面结清',
   },
   ifSold: {
-    waiting: '销售方将是新店主',
+    waiting: '销售方将是新店主，长期订餐的订单会被取消',
     accepted: '销售方仍是原店主',
     rounds: '由新店主供货',
     claims: '请先在“待处理”中处理，之后的退款会记入新店主的对账单',
