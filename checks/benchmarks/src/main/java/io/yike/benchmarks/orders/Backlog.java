@@ -47,7 +47,7 @@ final class Backlog {
         this.firstOrderId = firstOrderId;
     }
 
-    /// Opens a store far from the load's destination, and places one order there for tomorrow.
+    /// Opens a store far from the load's destination, and places a pickup there, which needs no courier.
     static Backlog begin(StackAddresses stack) throws IOException, InterruptedException, SQLException {
         try (Connection connection = new Connection(stack.gateways(), Clock.systemUTC())) {
             ApiClient operator = new ApiClient(connection, stack.operator());
@@ -76,7 +76,7 @@ final class Backlog {
                             "/v1/orders",
                             UUID.randomUUID().toString(),
                             json("""
-                            {"fulfilment": "delivery", "payment": {"method": "cash"},
+                            {"fulfilment": "pickup", "payment": {"method": "cash"},
                              "lines": [{"sku": "6901234567892", "quantity": 1, "unitPrice": {"amount": 650, "currency": "CNY"}}],
                              "destination": {"point": {"lat": 30.25, "lng": 120.15}, "address": "2 Lake Road"},
                              "recipient": {"name": "Gao Rui", "phone": "+8613800000000"},
