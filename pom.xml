@@ -68,7 +68,7 @@
 
   <properties>
     <!-- The version of every module. -->
-    <revision>0.9.0-SNAPSHOT</revision>
+    <revision>0.9.0</revision>
     <java.version>25</java.version>
     <!-- The short tier; the profiles below select the others. docs/develop/testing.md describes the tags. -->
     <unit.tags>!extended</unit.tags>
