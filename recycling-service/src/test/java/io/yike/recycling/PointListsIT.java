@@ -95,6 +95,20 @@ class PointListsIT extends RecyclingTestBase {
         assertThat(residentsOnly()).containsExactly(street + " B");
     }
 
+    @Test
+    void containersUnderAMetreApartAreImportedOnce() {
+        String file = """
+                lat,lng,name,material,litres
+                31.196696,121.496900,STREET A,glass,1100
+                31.196704,121.496900,STREET B,paper,660
+                """;
+        confirm(file);
+
+        confirm(file);
+
+        assertThat(bins()).containsExactlyInAnyOrder("A glass 1100", "B paper 660");
+    }
+
     private List<String> residentsOnly() {
         return jdbc.sql("SELECT name FROM recycling_point WHERE residents_only AND strpos(name, ?) > 0")
                 .param(street)
@@ -274,21 +288,57 @@ class PointListsIT extends RecyclingTestBase {
 
         @ParameterizedTest
         @CsvSource({
-            "360 660, 360 1100",
-            "240 240 660, 240 240 1100",
-            "660 240, 240 1100",
-            "240 770, 240 770",
-            "660 660, 660 1100"
+            "660, 1100, 360 660, 360 1100",
+            "660, 1100, 240 240 660, 240 240 1100",
+            "660, 1100, 660 240, 240 1100",
+            "660, 1100, 240 770, 240 770",
+            "660, 1100, 660 660, 660 1100",
+            "240, 660, 240 660 1100, 660 660 1100"
         })
-        void aCorrectedVolumeFollowsOnlyItsOwnRow(String next, String expected) {
+        void aCorrectedVolumeFollowsOnlyItsOwnRow(int listed, int corrected, String next, String expected) {
             upload(false, binsAtA("240 660"));
-            jdbc.sql("""
-                    UPDATE recycling_bin SET volume_litres = 1100
-                    WHERE volume_litres = 660 AND point_id = (SELECT point_id FROM recycling_point WHERE name = ?)""").param(street + " A").update();
+            editBinAtA(listed, "volume_litres = " + corrected);
 
             upload(false, binsAtA(next));
 
-            assertThat(litresAt("A").stream().sorted().map(String::valueOf)).containsExactly(expected.split(" ", -1));
+            assertThat(volumesAtA()).isEqualTo(expected);
+        }
+
+        @ParameterizedTest
+        @CsvSource({"660, 240 660 1100, 240 1100", "240, 240 770, 770", "240, 240 240 660, 240 660", "240, 360 660, 660"
+        })
+        void aRemovedBinKeepsItsOwnRow(int removed, String next, String expected) {
+            upload(false, binsAtA("240 660"));
+            editBinAtA(removed, "removed_at = now()");
+
+            upload(false, binsAtA(next));
+            upload(false, binsAtA(next));
+
+            assertThat(volumesAtA()).isEqualTo(expected);
+        }
+
+        @Test
+        void aRemovedBinReturnsOnceIfItsRowLeftTheFileAndIsBack() {
+            upload(false, binsAtA("240 660 1100"));
+            upload(false, binsAtA("240 660"));
+            editBinAtA(1100, "removed_at = now()");
+
+            upload(false, binsAtA("240 660 1100"));
+            upload(false, binsAtA("240 660 1100"));
+
+            assertThat(volumesAtA()).isEqualTo("240 660 1100");
+        }
+
+        private void editBinAtA(int litres, String change) {
+            jdbc.sql("UPDATE recycling_bin SET " + change + """
+                     WHERE volume_litres = ? AND point_id = (SELECT point_id FROM recycling_point WHERE name = ?)
+                    """)
+                    .params(litres, street + " A")
+                    .update();
+        }
+
+        private String volumesAtA() {
+            return litresAt("A").stream().sorted().map(String::valueOf).collect(Collectors.joining(" "));
         }
 
         private String binsAtA(String volumes) {

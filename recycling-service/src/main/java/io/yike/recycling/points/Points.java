@@ -254,6 +254,14 @@ public class Points {
                 .collect(Collectors.toMap(Bin::id, Function.identity()));
     }
 
+    /// Lists the removed bins of these points, oldest first.
+    public List<Bin> listRemovedBins(Collection<UUID> pointIds) {
+        return jdbc.sql(SELECT_BINS + " WHERE point_id = ANY (:ids) AND removed_at IS NOT NULL ORDER BY bin_id")
+                .param("ids", pointIds.toArray(UUID[]::new))
+                .query(Row.to(Points::bin))
+                .list();
+    }
+
     /// Installs a device in its bin, and retires the previous one.
     public void add(Device device) {
         jdbc.sql("SELECT FROM recycling_bin WHERE bin_id = :binId FOR UPDATE")

@@ -64,6 +64,8 @@ class ComparePoints {
                 .stream()
                 .filter(device -> !device.isRetired())
                 .collect(Collectors.toMap(Device::binId, Function.identity()));
+        Map<UUID, List<Bin>> removed =
+                points.listRemovedBins(stored.keySet()).stream().collect(Collectors.groupingBy(Bin::pointId));
         Map<String, Long> namesakes =
                 sites.stream().collect(Collectors.groupingBy(ListedSite::name, Collectors.counting()));
         Map<String, Integer> numbered = new HashMap<>();
@@ -75,7 +77,8 @@ class ComparePoints {
             List<Bin> storedBins = point == null ? List.of() : point.bins();
             BiPredicate<String, String> wasSaid =
                     (field, value) -> point != null && earlier.said(point.id(), field, value);
-            List<BinChange> listedBins = PointChange.pair(site.bins(), storedBins, devices, wasSaid);
+            List<Bin> removedBins = point == null ? List.of() : removed.getOrDefault(point.id(), List.of());
+            List<BinChange> listedBins = PointChange.pair(site.bins(), storedBins, removedBins, devices, wasSaid);
             // Residents and crews tell points apart by name, so namesakes are numbered once.
             int ordinal = numbered.getOrDefault(site.name(), 0) + 1;
             numbered.put(site.name(), ordinal);

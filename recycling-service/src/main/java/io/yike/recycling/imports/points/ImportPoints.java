@@ -180,7 +180,7 @@ public class ImportPoints {
     private static MaterialLoad load(CityMaterial material, boolean isNew, List<BinChange> bins, List<Crew> crews) {
         int workingDays = Crew.workingDays(crews, material, Set.of()).weekdays().size();
         double visits = bins.stream()
-                .flatMap(bin -> Optional.ofNullable(bin.listed().schedule())
+                .flatMap(bin -> Optional.ofNullable(bin.schedule())
                         .or(() -> Optional.ofNullable(bin.stored()).map(Bin::ownSchedule))
                         .or(() -> Optional.ofNullable(material.schedule()))
                         .stream())

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ record ListedSite(
         Coordinate place,
         @Nullable Boolean isResidentsOnly,
         List<Row> rows) {
+
+    private static final String EXISTS = "+1";
 
     /// A usable row.
     ///
@@ -76,7 +79,12 @@ record ListedSite(
 
     /// Returns the text by which the next file's site is recognised as this one.
     String key() {
-        return number + " " + degrees();
+        return number + " " + spot(place);
+    }
+
+    /// Rounds a place to about 10 cm. Rows without a number are one point if they have the same spot.
+    static List<Long> spot(Coordinate place) {
+        return List.of(Math.round(place.latitude() * 1e6), Math.round(place.longitude() * 1e6));
     }
 
     /// Returns the site's values by field. The bins of each material are one value, and each bin also has a
@@ -86,8 +94,8 @@ record ListedSite(
                 .sorted(Comparator.comparing(ListedBin::text))
                 .collect(Collectors.groupingBy(
                         ListedBin::field, Collectors.mapping(ListedBin::text, Collectors.joining(", ")))));
-        existenceFields().forEach((field, bin) -> values.put(field, "+1"));
-        values.put("place", degrees());
+        existenceFields().forEach((field, bin) -> values.put(field, EXISTS));
+        values.put("place", String.format(Locale.ROOT, "%.5f, %.5f", place.latitude(), place.longitude()));
         values.put("name", name);
         if (isResidentsOnly != null) {
             values.put(ListedAccess.FIELD, isResidentsOnly.toString());
@@ -103,8 +111,19 @@ record ListedSite(
         return fields;
     }
 
-    private String degrees() {
-        return String.format(Locale.ROOT, "%.5f, %.5f", place.latitude(), place.longitude());
+    /// Returns the fields of the bins that an earlier file had beyond this one's, so that they are new if they return.
+    ///
+    /// @param wasSaid whether the last import gave a field this value
+    Map<String, String> lostBins(BiPredicate<String, String> wasSaid) {
+        Map<String, String> lost = new HashMap<>();
+        bins().stream()
+                .collect(Collectors.groupingBy(ListedBin::field, Collectors.counting()))
+                .forEach((field, count) -> {
+                    for (long number = count + 1; wasSaid.test(field + " #" + number, EXISTS); number++) {
+                        lost.put(field + " #" + number, "0");
+                    }
+                });
+        return lost;
     }
 
     List<ListedBin> bins() {

@@ -16,8 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// What a listed site changes.
@@ -74,28 +72,43 @@ record PointChange(
         }
     }
 
-    /// Pairs each listed bin with a stored one of its material: by sensor, then by all that the file says, then by
-    /// the volume that the last file gave it, then by its present volume, then in order. A bin whose device opens
-    /// and weighs is never given a sensor.
+    /// Pairs each listed bin with a stored one of its material: by sensor, then by all that the last file said
+    /// about it, then by its present values, then by its volume in the last file, then by its present volume, then
+    /// in order. A bin whose device opens and weighs is never given a sensor.
+    ///
+    /// A removed bin keeps the row that the last file had for it. Such rows come last and have no stored bin, so
+    /// that the file's new bins are added before them.
     ///
     /// @param devices by bin
     /// @param wasSaid whether the last import gave a field this value
     static List<BinChange> pair(
-            List<ListedBin> listed, List<Bin> stored, Map<UUID, Device> devices, BiPredicate<String, String> wasSaid) {
-        Function<Bin, Optional<Sensor>> sensorOf =
-                bin -> Optional.ofNullable(devices.get(bin.id())).map(Device::sensor);
+            List<ListedBin> listed,
+            List<Bin> stored,
+            List<Bin> removed,
+            Map<UUID, Device> devices,
+            BiPredicate<String, String> wasSaid) {
+        BiPredicate<ListedBin, Bin> hasSensor = (one, bin) -> Optional.ofNullable(devices.get(bin.id()))
+                .map(Device::sensor)
+                .filter(sensor -> isSame(sensor, one.sensor()))
+                .isPresent();
+        BiPredicate<ListedBin, Bin> hadValues = (one, bin) -> {
+            Set<Map.Entry<String, String>> values = one.valuesOf(bin.id()).entrySet();
+            return !values.isEmpty() && values.stream().allMatch(each -> wasSaid.test(each.getKey(), each.getValue()));
+        };
+        BiPredicate<ListedBin, Bin> hadVolume = (one, bin) -> one.litres() != null
+                && wasSaid.test(ListedBin.LITRES + bin.id(), one.litres().toString());
+        BiPredicate<ListedBin, Bin> stands = (_, bin) -> stored.contains(bin);
+        BiPredicate<ListedBin, Bin> fits = stands.and((one, bin) -> !new BinChange(one, bin, null).editsBin());
         List<BiPredicate<ListedBin, Bin>> rules = List.of(
-                (one, bin) -> sensorOf.apply(bin)
-                        .filter(sensor -> isSame(sensor, one.sensor()))
-                        .isPresent(),
-                (one, bin) -> one.litres() != null && !new BinChange(one, bin, null).editsBin(),
-                (one, bin) -> one.litres() != null
-                        && wasSaid.test(
-                                ListedBin.LITRES + bin.id(), one.litres().toString()),
-                (one, bin) -> one.litres() != null && one.litres() == bin.volumeLitres(),
-                (one, bin) -> !new BinChange(one, bin, null).editsBin(),
-                (_, _) -> true);
+                hasSensor,
+                hadValues,
+                fits.and((one, _) -> one.litres() != null),
+                hadVolume,
+                stands.and((one, bin) -> one.litres() != null && one.litres() == bin.volumeLitres()),
+                fits,
+                stands);
         List<Bin> free = new ArrayList<>(stored);
+        free.addAll(removed);
         Map<Integer, Bin> paired = new HashMap<>();
         for (BiPredicate<ListedBin, Bin> rule : rules) {
             for (int i = 0; i < listed.size(); i++) {
@@ -107,8 +120,8 @@ record PointChange(
                                                 .code()
                                                 .equals(one.material().code())
                                         && rule.test(one, each))
-                                .min(Comparator.comparing(
-                                        each -> one.sensor() != null && devices.containsKey(each.id())))
+                                .min(Comparator.<Bin, Boolean>comparing(removed::contains)
+                                        .thenComparing(each -> one.sensor() != null && devices.containsKey(each.id())))
                                 .orElse(null);
                 if (bin != null) {
                     paired.put(i, bin);
@@ -116,15 +129,20 @@ record PointChange(
                 }
             }
         }
-        return IntStream.range(0, listed.size())
-                .mapToObj(i -> {
-                    Bin bin = paired.get(i);
-                    return new BinChange(
-                            listed.get(i),
-                            bin,
-                            toConnect(listed.get(i).sensor(), bin == null ? null : devices.get(bin.id())));
-                })
-                .toList();
+        List<BinChange> changes = new ArrayList<>();
+        List<BinChange> ofRemoved = new ArrayList<>();
+        for (int i = 0; i < listed.size(); i++) {
+            ListedBin one = listed.get(i);
+            Bin bin = paired.get(i);
+            if (bin != null && removed.contains(bin)) {
+                ofRemoved.add(new BinChange(one, null, one.sensor()));
+            } else {
+                changes.add(
+                        new BinChange(one, bin, toConnect(one.sensor(), bin == null ? null : devices.get(bin.id()))));
+            }
+        }
+        changes.addAll(ofRemoved);
+        return changes;
     }
 
     /// Returns the changes that an import applies. A material gains no more bins than the file has gained, so that a

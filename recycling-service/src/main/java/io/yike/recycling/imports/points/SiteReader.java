@@ -96,7 +96,7 @@ final class SiteReader {
         ListedSite.Row row = readRow(source);
         String number =
                 Cells.cut(ListFile.cell(source, "siteNumber"), LONGEST_NUMBER).replaceFirst("^([0-9]+)\\.0$", "$1");
-        List<Long> spot = List.of(Math.round(place.latitude() * 1e6), Math.round(place.longitude() * 1e6));
+        List<Long> spot = ListedSite.spot(place);
         ListedSite site = byNumber.get(number);
         if (site != null && site.place().metresTo(place) > WIDEST_SITE_METRES) {
             number = "";
