@@ -30,8 +30,11 @@ public final class FillForecast {
     /// A larger fall, in percentage points, is an emptying.
     private static final double LARGEST_FALL = 15;
 
-    /// A larger rise is a false reading or one large object.
+    /// A larger rise within [#RISE_HOURS] is a false reading or one large object. Over a longer gap, a bin may rise
+    /// further.
     private static final double LARGEST_RISE = 45;
+
+    private static final double RISE_HOURS = 12;
 
     /// From this level on, a sensor no longer shows what is added.
     private static final double TOP = 95;
@@ -100,7 +103,7 @@ public final class FillForecast {
                     && hours <= LONGEST_GAP_HOURS
                     && before.percent() < TOP
                     && percent >= -LARGEST_FALL
-                    && percent <= LARGEST_RISE) {
+                    && percent <= LARGEST_RISE * Math.max(1, hours / RISE_HOURS)) {
                 changes.add(new Change(localHours(before.at(), zone), hours, percent));
             }
         }

@@ -48,6 +48,20 @@ class FillForecastTest {
         assertThat(forecast.fullAt().atZone(SHANGHAI).getHour()).isBetween(18, 20);
     }
 
+    /// The sensor reports each morning, and the bin is emptied on Sundays and Wednesdays.
+    @Test
+    void learnsTheBusyDayFromOneReadingADay() {
+        double[] fromMonday = {5, 10, 15, 0, 5, 20, 80};
+        List<Level> history = IntStream.rangeClosed(-28, 0)
+                .mapToObj(day -> new Level(MONDAY.plus(Duration.ofDays(day)), fromMonday[Math.floorMod(day, 7)]))
+                .toList();
+        Instant saturday = MONDAY.plus(Duration.ofDays(5));
+
+        Instant reached = FillForecast.learn(history, SHANGHAI).orElseThrow().reaches(90, new Level(saturday, 65));
+
+        assertThat(reached).isBefore(saturday.plus(Duration.ofDays(1)));
+    }
+
     /// One outlier from a knocked sensor barely changes the forecast.
     @Test
     void toleratesASensorOutlier() {
