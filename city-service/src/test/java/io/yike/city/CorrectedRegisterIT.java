@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.yike.kit.testing.ApiResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,27 @@ class CorrectedRegisterIT extends CityTestBase {
     }
 
     @Test
+    void aSpaceFollowsItsCorrectedRow() {
+        String path = "/v1/space-imports?datum=wgs84";
+        city.operator().post(path, "名称,经度,纬度\n" + name + ",118.6,27.3\n", "text/csv");
+
+        city.operator().post(path, "名称,经度,纬度\n" + name + ",118.6,27.3008\n", "text/csv");
+
+        assertThat(latitudesOfSpace()).containsExactly(27.3008);
+    }
+
+    private List<Double> latitudesOfSpace() {
+        return city.operator()
+                .get("/v1/spaces")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(space -> space.path("name").asString().equals(name))
+                .map(space -> space.at("/point/lat").asDouble())
+                .toList();
+    }
+
+    @Test
     void spacesAndPopulationFollowTheSameRules() {
         String spaces = "名称,经度,纬度\n" + name + ",118.5,27.2\n";
         city.operator().post("/v1/space-imports?datum=gcj02", spaces, "text/csv");
@@ -112,15 +134,7 @@ class CorrectedRegisterIT extends CityTestBase {
                 .post("/v1/population-imports?datum=wgs84&trial=true", "经度(高德),纬度(高德),人口\n118.5,27.2,10\n", "text/csv");
 
         assertThat(again.text("/added")).isEqualTo("0");
-        assertThat(city.operator()
-                        .get("/v1/spaces")
-                        .json()
-                        .path("items")
-                        .valueStream()
-                        .filter(space -> space.path("name").asString().equals(name))
-                        .map(space -> space.at("/point/lat").asDouble())
-                        .toList())
-                .containsExactly(27.2);
+        assertThat(latitudesOfSpace()).containsExactly(27.2);
         assertThat(people.code()).isEqualTo("datum_conflict");
     }
 

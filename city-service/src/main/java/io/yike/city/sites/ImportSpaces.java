@@ -99,16 +99,19 @@ class ImportSpaces {
 
     private static Space edited(Space before, Space stated, EarlierImports earlier) {
         Map<String, String> listed = values(stated);
-        listed.keySet().retainAll(Set.of("area", "kinds"));
+        boolean isNear = isNear(before, stated.point());
+        // A space that is farther away was read in the wrong datum, and always moves.
+        listed.keySet().retainAll(isNear ? Set.of("area", "kinds", "latitude", "longitude") : Set.of("area", "kinds"));
         Set<String> changes = earlier.changes(
                 before.id(),
                 before.name(),
                 listed,
                 field -> !Objects.equals(listed.get(field), values(before).get(field)));
+        boolean moves = !isNear || changes.contains("latitude") || changes.contains("longitude");
         return new Space(
                 before.id(),
                 before.name(),
-                (isNear(before, stated.point()) ? before : stated).point(),
+                (moves ? stated : before).point(),
                 (changes.contains("area") ? stated : before).squareMetres(),
                 (changes.contains("kinds") ? stated : before).categories(),
                 before.projectId());
