@@ -10,6 +10,7 @@ map: {existingClaim: data-providers-0}
 settings:
   YIKE_PAYMENT_PROVIDER_URL: http://providers:8090
   YIKE_LOCK_PROVIDER_URL: http://providers:8090
+  YIKE_CARD_AT_DOOR: "true"
   # Simulated couriers do not wait ten minutes at a door.
   YIKE_UNREACHABLE_AFTER: 5s
 

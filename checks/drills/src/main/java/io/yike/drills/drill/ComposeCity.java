@@ -43,6 +43,9 @@ record ComposeCity(DrillRun run, DataFolder home) {
     /// Copies a checkout's Compose files, and writes the settings.
     void create(Path checkout, String tag) throws IOException, InterruptedException {
         checkOut(checkout);
+        // The script names a class of its own release.
+        Path script = file("deploy/compose");
+        Files.writeString(script, Files.readString(script).replace("yike/cli", "yike/cli:" + tag));
         script(
                 "init",
                 "--name=Drill",

@@ -116,6 +116,7 @@ final class ComposeFaults extends ContainerDrill {
         city.set("DRILL_TAG", CURRENT_TAG);
         city.compose("stop");
         city.script("up");
+        run.useCurrentClients();
         resume(run);
     }
 

@@ -111,7 +111,7 @@ abstract class ContainerDrill extends Drill {
 
     /// Fills the installation with the demo city, and starts the load.
     final void begin(DrillRun run, StackAddresses addresses, AmqpAddress broker) throws Exception {
-        previousRelease().ifPresent(run::useClientsOf);
+        previousRelease().filter(_ -> includes(UPGRADE)).ifPresent(run::useClientsOf);
         run.attach(addresses, () -> broker, home(run).secrets().get("payment-provider"));
         run.startLoad();
         awaitRecovery(run);

@@ -321,6 +321,11 @@ final class DrillRun {
         earlierRelease = folder;
     }
 
+    /// Opens the city with this release's demo from now on. The earlier one's imports may lack a new answer.
+    void useCurrentClients() {
+        earlierRelease = null;
+    }
+
     /// A new connection to the gateways, whose requests count as traffic.
     Connection connect() {
         return new Connection(addresses().gateways(), clock, traffic);

@@ -53,6 +53,8 @@ final class RollingUpgrade extends Drill {
             new Step("order-service", "/v1/orders"),
             new Step("gateway", "/v1/stores"));
 
+    private static final String JOBS = "SELECT kind FROM deadline WHERE id = ''";
+    private static final String OVERDUE = "SELECT kind FROM deadline WHERE due < now() - interval '30 s'";
     private static final Set<String> WITH_SIDE_LOAD = Set.of("booking-service", "recycling-service");
     private static final Duration WITHIN = Duration.ofMinutes(5);
     private static final int REQUESTS_EACH = 3;
@@ -87,6 +89,7 @@ final class RollingUpgrade extends Drill {
         run.start(new Layout.Separate(2), Map.of(LocalStack.SIMULATORS, "false"), releases(previous, services));
         run.startLoad();
         run.awaitOrders(ORDERS_PER_STEP);
+        Set<String> earlierJobs = ServiceQueries.readAll(run, JOBS);
 
         try (var connection = run.connect()) {
             var metrics = new InstanceMetrics(
@@ -101,14 +104,36 @@ final class RollingUpgrade extends Drill {
         requireApplied(run, "webhook-service", "delivery.offered.v1");
 
         for (var step : STEPS.reversed()) {
-            rollBack(run, step.service());
+            run.note(step.service() + ": starting the last release on the migrated database");
+            replace(run, step.service(), 1, 0);
         }
         // Restarts the load, so that the last release also gets bookings, drop-offs and pickups again.
         run.stopLoad();
         run.startLoad();
         run.awaitOrders(ORDERS_PER_STEP);
+        resumeNewJobs(run, earlierJobs);
 
         run.requireNoFailedRequest();
+    }
+
+    /// The last release leaves the recurring jobs that only the new one has. A service in which they are overdue is
+    /// upgraded a second time, so that the invariants show that they run again.
+    private void resumeNewJobs(DrillRun run, Set<String> earlierJobs) throws Exception {
+        ServiceQueries.awaitBacklog(run);
+        Set<String> newJobs = ServiceQueries.readAll(run, JOBS);
+        newJobs.removeAll(earlierJobs);
+        for (var database : run.addresses().databases().entrySet()) {
+            String service = database.getKey();
+            Set<String> overdue = ServiceQueries.read(database.getValue(), OVERDUE);
+            if (!overdue.isEmpty()) {
+                run.goal(
+                        "The last " + service + " leaves only the new one's recurring jobs",
+                        newJobs.containsAll(overdue),
+                        String.join(", ", overdue));
+                run.note(service + ": upgrading a second time");
+                replace(run, service, 0, 1);
+            }
+        }
     }
 
     private StackOverrides releases(Path previous, List<String> firstInstances) {
@@ -142,11 +167,10 @@ final class RollingUpgrade extends Drill {
         run.stack().retire(Service.instance(service, 0));
     }
 
-    private void rollBack(DrillRun run, String service) throws Exception {
-        run.note(service + ": starting the last release on the migrated database");
-        run.stack().resume(List.of(Service.instance(service, 0)));
-        balancers.use(service, List.of(instances(run, service).get(0)));
-        run.stack().retire(Service.instance(service, 1));
+    private void replace(DrillRun run, String service, int running, int next) throws Exception {
+        run.stack().resume(List.of(Service.instance(service, next)));
+        balancers.use(service, List.of(instances(run, service).get(next)));
+        run.stack().retire(Service.instance(service, running));
     }
 
     private static void serveWithBoth(DrillRun run, Step step, InstanceMetrics metrics) throws Exception {
