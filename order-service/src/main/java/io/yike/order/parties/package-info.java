@@ -1,4 +1,4 @@
-/// Checks with other services that the parties in a request exist.
+/// Checks with other services that the parties in a request exist, and records when a store changes hands.
 @NullMarked
 package io.yike.order.parties;
 

@@ -1,11 +1,13 @@
 package io.yike.order.payees;
 
+import io.yike.order.parties.HandoverListener;
 import io.yike.order.settlement.Parties;
 import io.yike.payments.checkout.Way;
 import io.yike.payments.paidfirst.CheckoutOffer;
 import io.yike.payments.paidfirst.Payee;
 import io.yike.payments.payees.PayeeAccounts;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +18,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// Determines how stores can be paid directly, from the city's payment methods and the stores' merchant accounts.
 @Component
-public class DirectPayments {
+public class DirectPayments implements HandoverListener {
 
     private static final PayeeAccounts.Table TABLE = new PayeeAccounts.Table(
             "store_merchant",
@@ -47,6 +49,12 @@ public class DirectPayments {
     public Payee payee(UUID storeId, String name, long share) {
         return accounts.findPayee(storeId, name, Parties.store(storeId), share)
                 .orElseGet(() -> new Payee(name, Map.of(), Set.of()));
+    }
+
+    /// Stops payments to the former owner.
+    @Override
+    public void afterHandover(UUID storeId, Instant at) {
+        accounts.withdrawConfirmations(storeId, at);
     }
 
     PayeeAccounts accounts() {
