@@ -49,7 +49,7 @@ public final class BasketProblems {
             case WINDOW_TOO_SHORT -> "The window is too short";
             case WINDOW_TOO_LONG -> "The window is too long";
             case SLOT_FULL -> "The time slot is sold out; choose another";
-            case NO_COURIER -> "No courier is on shift; order a pickup or a later slot";
+            case NO_COURIER -> "No courier is on shift; order a pickup, or a later slot if there is one";
             case OUTSIDE_DELIVERY_HOURS -> "Couriers do not deliver at that time; order a pickup or another slot";
             case BELOW_MINIMUM_ORDER -> "The goods cost less than the minimum order for a delivery";
         };
