@@ -58,8 +58,7 @@ public class BorrowerLinks {
     }
 
     /// Gives a locked record and its bookings at its facility to an account. If the account is a member already, it
-    /// keeps
-    /// its groups too.
+    /// keeps its groups too.
     void move(Borrower borrower, UUID residentId) {
         EarlierImports.move(jdbc, borrower.residentId(), residentId);
         for (String statement : List.of(

@@ -16,8 +16,7 @@ import org.springframework.stereotype.Repository;
 public class BinProblems {
 
     /// SQL for the stops whose problem is not closed. Reports with the same `topic` repeat each other: they say the
-    /// same
-    /// about the same bins, or about the access to their point.
+    /// same about the same bins, or about the access to their point.
     private static final String UNCLOSED = """
             SELECT s.*, j.point_id, j.state AS job_state,
                 concat_ws(' ', CASE s.outcome WHEN 'no_access' THEN j.point_id ELSE job_id END, s.problem, s.reason) AS topic

@@ -21,8 +21,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /// An API client with its own credentials, such as the points of sale of a chain. The Java SDK gets its tokens and
-/// sends
-/// its requests.
+/// sends its requests.
 ///
 /// Every request can be retried: one that creates something carries an idempotency key, and the others are idempotent
 /// anyway. After a lost response, 429, 502, 503 or 504, the client retries for up to [#GIVE_UP_AFTER], not

@@ -196,8 +196,7 @@ public final class Accounts {
     }
 
     /// Returns, by reference, the sub-account of the party that the latest of its journals names. Sub-accounts are
-    /// named
-    /// `PARTY/NAME`.
+    /// named `PARTY/NAME`.
     public Map<String, String> subAccountsIn(String party, List<String> references) {
         return jdbc
                 .sql("""

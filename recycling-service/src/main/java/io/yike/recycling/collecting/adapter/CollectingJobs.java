@@ -11,9 +11,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
-/// Periodically finds silent sensors, creates jobs for bins and booked pickups, and plans them. Planning is a job of
-/// its
-/// own, so that the rest goes on during a long search, and while planning pauses after a crash.
+/// Periodically finds silent sensors, creates jobs for bins and booked pickups, and plans them. Planning is a separate
+/// job, so that the rest goes on during a long search, and while planning pauses after a crash.
 @Configuration(proxyBeanMethods = false)
 class CollectingJobs {
 
