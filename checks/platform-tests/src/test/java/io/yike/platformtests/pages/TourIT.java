@@ -101,7 +101,7 @@ class TourIT {
     @Test
     void logsInFromATile(RunningDemo demo) {
         Page front = openFrontPage(demo, 1440);
-        assertThat(front.locator(".people a")).hasCount(8);
+        assertThat(front.locator(".people a")).hasCount(9);
         assertThat(Browsers.obstacles(front)).isEmpty();
 
         Page app = front.waitForPopup(ShoppingJourneyIT.link(front, "City operator")::click);
