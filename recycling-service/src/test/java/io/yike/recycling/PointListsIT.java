@@ -305,28 +305,25 @@ class PointListsIT extends RecyclingTestBase {
         }
 
         @ParameterizedTest
-        @CsvSource({"660, 240 660 1100, 240 1100", "240, 240 770, 770", "240, 240 240 660, 240 660", "240, 360 660, 660"
+        @CsvSource({
+            "660, 240 660 1100, 240 1100",
+            "240, 240 770, 770",
+            "240, 360 770, 770",
+            "240, 240 240 660, 240 660",
+            "240, 360 660; 360 660 1100, 660 1100",
+            "660, 240; 240 660, 240",
+            "660, 240; 660, 660"
         })
-        void aRemovedBinKeepsItsOwnRow(int removed, String next, String expected) {
+        void aRemovedBinKeepsItsOwnRow(int removed, String files, String expected) {
             upload(false, binsAtA("240 660"));
             editBinAtA(removed, "removed_at = now()");
 
-            upload(false, binsAtA(next));
-            upload(false, binsAtA(next));
+            for (String next : files.split("; ", -1)) {
+                upload(false, binsAtA(next));
+                upload(false, binsAtA(next));
+            }
 
             assertThat(volumesAtA()).isEqualTo(expected);
-        }
-
-        @Test
-        void aRemovedBinReturnsOnceIfItsRowLeftTheFileAndIsBack() {
-            upload(false, binsAtA("240 660 1100"));
-            upload(false, binsAtA("240 660"));
-            editBinAtA(1100, "removed_at = now()");
-
-            upload(false, binsAtA("240 660 1100"));
-            upload(false, binsAtA("240 660 1100"));
-
-            assertThat(volumesAtA()).isEqualTo("240 660 1100");
         }
 
         private void editBinAtA(int litres, String change) {

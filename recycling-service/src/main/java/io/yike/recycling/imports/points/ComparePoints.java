@@ -78,7 +78,7 @@ class ComparePoints {
             BiPredicate<String, String> wasSaid =
                     (field, value) -> point != null && earlier.said(point.id(), field, value);
             List<Bin> removedBins = point == null ? List.of() : removed.getOrDefault(point.id(), List.of());
-            List<BinChange> listedBins = PointChange.pair(site.bins(), storedBins, removedBins, devices, wasSaid);
+            List<BinChange> listedBins = PointChange.pair(site, storedBins, removedBins, devices, wasSaid);
             // Residents and crews tell points apart by name, so namesakes are numbered once.
             int ordinal = numbered.getOrDefault(site.name(), 0) + 1;
             numbered.put(site.name(), ordinal);

@@ -49,6 +49,10 @@ record ListedSite(
         static final String SENSOR = "sensor of ";
 
         String field() {
+            return fieldOf(material);
+        }
+
+        static String fieldOf(CityMaterial material) {
             return "bins of " + material.code();
         }
 
@@ -111,19 +115,14 @@ record ListedSite(
         return fields;
     }
 
-    /// Returns the fields of the bins that an earlier file had beyond this one's, so that they are new if they return.
+    /// Counts the bins of each material that the file has not gained, by [ListedBin#field].
     ///
     /// @param wasSaid whether the last import gave a field this value
-    Map<String, String> lostBins(BiPredicate<String, String> wasSaid) {
-        Map<String, String> lost = new HashMap<>();
-        bins().stream()
-                .collect(Collectors.groupingBy(ListedBin::field, Collectors.counting()))
-                .forEach((field, count) -> {
-                    for (long number = count + 1; wasSaid.test(field + " #" + number, EXISTS); number++) {
-                        lost.put(field + " #" + number, "0");
-                    }
-                });
-        return lost;
+    Map<String, Integer> countEarlierBins(BiPredicate<String, String> wasSaid) {
+        Map<String, Integer> counts = new HashMap<>();
+        existenceFields()
+                .forEach((field, bin) -> counts.merge(bin.field(), wasSaid.test(field, EXISTS) ? 1 : 0, Integer::sum));
+        return counts;
     }
 
     List<ListedBin> bins() {

@@ -76,13 +76,13 @@ record PointChange(
     /// about it, then by its present values, then by its volume in the last file, then by its present volume, then
     /// in order. A bin whose device opens and weighs is never given a sensor.
     ///
-    /// A removed bin keeps the row that the last file had for it. Such rows come last and have no stored bin, so
-    /// that the file's new bins are added before them.
+    /// Removed bins take part while the file still has more rows for a material than the point has bins. Their rows
+    /// are left out of the result.
     ///
     /// @param devices by bin
     /// @param wasSaid whether the last import gave a field this value
     static List<BinChange> pair(
-            List<ListedBin> listed,
+            ListedSite site,
             List<Bin> stored,
             List<Bin> removed,
             Map<UUID, Device> devices,
@@ -97,51 +97,51 @@ record PointChange(
         };
         BiPredicate<ListedBin, Bin> hadVolume = (one, bin) -> one.litres() != null
                 && wasSaid.test(ListedBin.LITRES + bin.id(), one.litres().toString());
-        BiPredicate<ListedBin, Bin> stands = (_, bin) -> stored.contains(bin);
-        BiPredicate<ListedBin, Bin> fits = stands.and((one, bin) -> !new BinChange(one, bin, null).editsBin());
+        BiPredicate<ListedBin, Bin> fits = (one, bin) -> !new BinChange(one, bin, null).editsBin();
         List<BiPredicate<ListedBin, Bin>> rules = List.of(
                 hasSensor,
                 hadValues,
                 fits.and((one, _) -> one.litres() != null),
                 hadVolume,
-                stands.and((one, bin) -> one.litres() != null && one.litres() == bin.volumeLitres()),
+                (one, bin) -> one.litres() != null && one.litres() == bin.volumeLitres(),
                 fits,
-                stands);
+                (_, _) -> true);
+        Map<String, Integer> spareRows = site.countEarlierBins(wasSaid);
+        stored.forEach(bin -> spareRows.merge(ListedBin.fieldOf(bin.cityMaterial()), -1, Integer::sum));
         List<Bin> free = new ArrayList<>(stored);
         free.addAll(removed);
+        free.sort(Comparator.comparing(Bin::id));
+        List<ListedBin> listed = site.bins();
         Map<Integer, Bin> paired = new HashMap<>();
         for (BiPredicate<ListedBin, Bin> rule : rules) {
             for (int i = 0; i < listed.size(); i++) {
                 ListedBin one = listed.get(i);
+                boolean hasSpareRow = spareRows.getOrDefault(one.field(), 0) > 0;
                 Bin bin = paired.containsKey(i)
                         ? null
                         : free.stream()
-                                .filter(each -> each.cityMaterial()
-                                                .code()
-                                                .equals(one.material().code())
-                                        && rule.test(one, each))
-                                .min(Comparator.<Bin, Boolean>comparing(removed::contains)
-                                        .thenComparing(each -> one.sensor() != null && devices.containsKey(each.id())))
+                                .filter(each ->
+                                        ListedBin.fieldOf(each.cityMaterial()).equals(one.field()))
+                                .filter(each -> (hasSpareRow || !removed.contains(each)) && rule.test(one, each))
+                                .min(Comparator.comparing(
+                                        each -> one.sensor() != null && devices.containsKey(each.id())))
                                 .orElse(null);
                 if (bin != null) {
                     paired.put(i, bin);
                     free.remove(bin);
+                    spareRows.merge(one.field(), removed.contains(bin) ? -1 : 0, Integer::sum);
                 }
             }
         }
         List<BinChange> changes = new ArrayList<>();
-        List<BinChange> ofRemoved = new ArrayList<>();
         for (int i = 0; i < listed.size(); i++) {
-            ListedBin one = listed.get(i);
             Bin bin = paired.get(i);
-            if (bin != null && removed.contains(bin)) {
-                ofRemoved.add(new BinChange(one, null, one.sensor()));
-            } else {
-                changes.add(
-                        new BinChange(one, bin, toConnect(one.sensor(), bin == null ? null : devices.get(bin.id()))));
+            if (bin == null || !removed.contains(bin)) {
+                Device device = bin == null ? null : devices.get(bin.id());
+                changes.add(new BinChange(
+                        listed.get(i), bin, toConnect(listed.get(i).sensor(), device)));
             }
         }
-        changes.addAll(ofRemoved);
         return changes;
     }
 

@@ -76,7 +76,6 @@ class SavePoints {
                 add(pointId, change, bins, writes);
             }
             Map<String, String> said = change.site().values();
-            said.putAll(change.site().lostBins((field, value) -> earlier.said(pointId, field, value)));
             for (int i = 0; i < bins.size(); i++) {
                 said.putAll(change.bins().get(i).listed().valuesOf(bins.get(i).id()));
             }
