@@ -133,6 +133,18 @@ class LendingImportsIT extends AtTheToolShed {
     }
 
     @Test
+    void skipsARowWithoutDatesIfItsBorrowerHasReturnedTheUnit() {
+        String unit = unitsOf(facility.items("D", 1)).getFirst();
+        shed.lend(UUID.fromString(unit), Map.of("borrower", Map.of("name", "Xu")));
+        takeBack(UUID.fromString(list("/v1/bookings", "/bookingId").getFirst()), unit);
+
+        ApiResponse report = upload("loans", "Item ID,Borrower\nD-0,Xu\nD-0,Gao\n");
+
+        assertThat(outcome(report)).isEqualTo("1 0 0 loan_returned");
+        assertThat(list("/v1/bookings?state=in_use", "/residentName")).containsExactly("Gao");
+    }
+
+    @Test
     void theLoansOfOneFileMoveAndThenDelayAReservation() {
         UUID drills = facility.items("D", 2);
         UUID first = reserve(UUID.randomUUID(), drills, 1);

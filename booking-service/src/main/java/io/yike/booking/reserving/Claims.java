@@ -348,15 +348,19 @@ public class Claims {
                 .set();
     }
 
-    /// Whether the unit has come back from a loan with this start, or from one with this end if the start is unknown.
-    public boolean wasReturnedFrom(UUID unitId, @Nullable Instant start, @Nullable Instant end) {
+    /// Whether the unit has come back from a loan with this start. If the start is unknown, the end decides, and if
+    /// both are, the borrower does.
+    public boolean wasReturnedFrom(
+            UUID unitId, @Nullable Instant start, @Nullable Instant end, @Nullable UUID residentId) {
         return jdbc.sql("""
                         select exists (
                             select from handover join booking on booking.id = booking_id
                             where unit_id = :unitId and what = 'back'
-                                and coalesce(lower(during) = :start::timestamptz, upper(during) = :end::timestamptz))
+                                and coalesce(lower(during) = :start::timestamptz, upper(during) = :end::timestamptz,
+                                    resident_id = :residentId::uuid))
                         """)
                 .param("unitId", unitId)
+                .param("residentId", residentId)
                 .param("start", WireValues.timeOrNull(start))
                 .param("end", WireValues.timeOrNull(end))
                 .query(Boolean.class)

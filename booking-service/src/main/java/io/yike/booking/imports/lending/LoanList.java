@@ -149,7 +149,7 @@ class LoanList implements ListKind {
                 }
                 Span span = running.isPresent()
                         ? running.get()
-                        : time(facility, tool, unit, everReturned.contains(unit.id()), row, dates);
+                        : time(facility, tool, unit, known, everReturned.contains(unit.id()), row, dates);
                 if (running.isEmpty()) {
                     if (known.isEmpty() && person.name().isEmpty()) {
                         throw new UnusableRow("name_missing");
@@ -231,7 +231,13 @@ class LoanList implements ListKind {
 
     /// A loan without a first day counts from today, or from its due day if that has passed.
     private Span time(
-            Facility facility, Resource tool, Unit unit, boolean wasEverReturned, TableRow row, ListedDates dates) {
+            Facility facility,
+            Resource tool,
+            Unit unit,
+            Optional<Borrower> borrower,
+            boolean wasEverReturned,
+            TableRow row,
+            ListedDates dates) {
         if (tool.retired() || unit.retired() || unit.condition() == Condition.DAMAGED) {
             throw new UnusableRow("unit_out_of_service");
         }
@@ -249,7 +255,10 @@ class LoanList implements ListKind {
         // The loan may have been entered at the desk, and have come back since.
         if (wasEverReturned
                 && claims.wasReturnedFrom(
-                        unit.id(), first.isPresent() ? span.start() : null, due.isPresent() ? span.end() : null)) {
+                        unit.id(),
+                        first.isPresent() ? span.start() : null,
+                        due.isPresent() ? span.end() : null,
+                        borrower.map(Borrower::residentId).orElse(null))) {
             throw new UnusableRow("loan_returned");
         }
         return span;
