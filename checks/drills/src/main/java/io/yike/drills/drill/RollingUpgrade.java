@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
             "city creates the data and places the orders, so the drill also shows that its",
             "clients keep working, apart from the changelog's steps. Then each service",
             "returns to the last release, which must serve from the migrated databases. No",
-            "request may fail.",
+            "request may fail. A service with new recurring jobs is then upgraded again.",
             "",
             "The first run builds the commit in .ci/last-release, which takes minutes."
         })
@@ -116,20 +116,22 @@ final class RollingUpgrade extends Drill {
         run.requireNoFailedRequest();
     }
 
-    /// The last release leaves the recurring jobs that only the new one has. A service in which they are overdue is
-    /// upgraded a second time, so that the invariants show that they run again.
+    /// The last release leaves the recurring jobs that only the new one has. A service in which one will soon be
+    /// due is upgraded a second time, so that the invariants show that it runs again.
     private void resumeNewJobs(DrillRun run, Set<String> earlierJobs) throws Exception {
+        run.stopLoad();
         ServiceQueries.awaitBacklog(run);
-        Set<String> newJobs = ServiceQueries.readAll(run, JOBS);
-        newJobs.removeAll(earlierJobs);
         for (var database : run.addresses().databases().entrySet()) {
             String service = database.getKey();
-            Set<String> overdue = ServiceQueries.read(database.getValue(), OVERDUE);
-            if (!overdue.isEmpty()) {
+            Set<String> newJobs =
+                    ServiceQueries.read(database.getValue(), JOBS + " AND due < now() + interval '15 min'");
+            newJobs.removeAll(earlierJobs);
+            if (!newJobs.isEmpty()) {
+                Set<String> overdue = ServiceQueries.read(database.getValue(), OVERDUE);
                 run.goal(
                         "The last " + service + " leaves only the new one's recurring jobs",
                         newJobs.containsAll(overdue),
-                        String.join(", ", overdue));
+                        "overdue: " + overdue);
                 run.note(service + ": upgrading a second time");
                 replace(run, service, 0, 1);
             }
