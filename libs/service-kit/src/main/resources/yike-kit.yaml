@@ -173,6 +173,8 @@ logging:
     org.springframework.cloud.function.context.config.ContextFunctionCatalogAutoConfiguration: error
     # The kit reports migrations itself. Flyway would advise a restore after a failure that only needs a retry.
     org.flywaydb.core.internal.command.DbMigrate: "off"
+    # The broker returns each event that has no subscriber. The outbox handles that, but the template would warn.
+    org.springframework.amqp.rabbit.core.RabbitTemplate: error
 
 yike:
   # `production` refuses to start with missing or weak secrets. `local` is for the demo and for tests.
