@@ -39,9 +39,10 @@ import org.springframework.web.util.WebUtils;
 /// Renders the [LoginTemplates], in one of the city's languages and with its branding.
 ///
 /// `{{name}}` is a value, and the section between `{{#name}}` and `{{/name}}` is rendered only if that value is set.
-/// The first line of a template is the title. `{{here}}` is the page's own URL, ready for another parameter, and
-/// `{{destination}}` is the query that says where the login leads. Language and font size come from the cookies
-/// that `pages/www/shared/i18n.js` also writes.
+/// The
+/// first line of a template is the title. `{{here}}` is the page's own URL, ready for another parameter, and
+/// `{{destination}}` is the query that says where the login leads. Language and font size come from the cookies that
+/// `pages/www/shared/i18n.js` also writes.
 @Component
 final class PageWriter {
 

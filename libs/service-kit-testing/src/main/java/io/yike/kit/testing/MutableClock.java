@@ -13,7 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// A clock that starts at a fixed time and runs at the real speed. A test can advance it, which fires the deadlines
-/// that become due. Its precision is microseconds, as in PostgreSQL.
+/// that
+/// become due. Its precision is microseconds, as in PostgreSQL.
 public final class MutableClock extends Clock {
 
     /// The property that sets a service test's start: a local time in the default city, or `now` for the real time.

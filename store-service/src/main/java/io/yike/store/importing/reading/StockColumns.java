@@ -39,7 +39,8 @@ final class StockColumns {
     }
 
     /// Accepts vaguer columns: "Quantity", which in a table made for Yike may mean something else, and one of words
-    /// such as "Out of stock".
+    /// such
+    /// as "Out of stock".
     void findQuantity() {
         choice.take(
                 "onHand", column -> column.hints(QUANTITY) && !column.hints(PRICE, UNIT, COST) && column.isNumeric());
